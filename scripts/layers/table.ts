@@ -21,7 +21,7 @@ const pure = {
   plan: { imports: ["cluster", "topology"], modules: ["node:crypto"] },
   change: { imports: ["cluster", "topology", "plan"], modules: ["node:util"] },
   doctor: { imports: ["cluster", "topology"], modules: [] },
-  addons: { imports: ["cluster"], modules: [] },
+  addons: { imports: ["cluster", "topology"], modules: [] },
   bootstrap: { imports: [], modules: [] },
   constructs: { imports: ["cluster", "topology", "addons", "bootstrap"], modules: ["node:crypto"] },
   probe: { imports: ["cluster", "topology", "plan"], modules: [] },

@@ -14,7 +14,13 @@ interface Content {
   readonly entrypoint?: readonly string[];
   /** Whether the programs need others: then Debian is below them. */
   readonly withDebian?: true;
+  /** A folder with more of its files. */
+  readonly files?: string;
+  /** Whether the image is left out where its programs were not built. */
+  readonly optional?: true;
 }
+
+const cloudAddOn = (program: string): Content => ({ programs: [program], entrypoint: [`/${program}`], optional: true });
 
 const contents: Readonly<Record<string, Content>> = {
   etcd: { programs: ["etcd", "etcdctl", "etcdutl"] },
@@ -27,6 +33,13 @@ const contents: Readonly<Record<string, Content>> = {
   pause: { programs: ["catatonit"], entrypoint: ["/catatonit", "-P"] },
   flannel: { programs: ["flanneld"], folder: "opt/bin", withDebian: true },
   "flannel-cni-plugin": { programs: ["flannel"], withDebian: true },
+  "cloud-controller-manager": cloudAddOn("cloud-controller-manager"),
+  "cluster-autoscaler": cloudAddOn("cluster-autoscaler"),
+  "csi-attacher": cloudAddOn("csi-attacher"),
+  "csi-node-driver-registrar": cloudAddOn("csi-node-driver-registrar"),
+  "csi-provisioner": cloudAddOn("csi-provisioner"),
+  "csi-resizer": cloudAddOn("csi-resizer"),
+  "gcp-compute-persistent-disk-csi-driver": { ...cloudAddOn("gce-pd-csi-driver"), withDebian: true, files: join(import.meta.dirname, "disk-driver") },
   debian: { programs: [], withDebian: true },
 };
 
@@ -44,7 +57,7 @@ export async function makeContainerImages(image: string, folders: readonly strin
   const own = join(image, "root/usr/bin");
   const sandbox = /sandbox_image = "(.+)"/.exec(await run([join(own, "containerd"), "config", "default"]))?.[1];
   const others = [sandbox ?? "", `gcr.io/etcd-development/etcd:v${ETCD_VERSION}`, debianImage];
-  const pinned = addOnImages.map((name) => name.split("@") as [string, string]);
+  const pinned = imagesOfAddOns(folders).map((name) => name.split("@") as [string, string]);
   const tags = new Set([...names, ...others, ...pinned.map(([tag]) => tag)]);
   const draft = join(image, "images");
   await mkdir(draft);
@@ -61,14 +74,14 @@ export async function makeContainerImages(image: string, folders: readonly strin
   const same = ["--mtime=@0", "--owner=0", "--group=0", "--numeric-owner", "--sort=name"];
   await layer("debian.tar", "-C", join(image, "root"), ".");
   const manifest = [];
-  for (const [name, repoTags] of Map.groupBy(tags, (tag) => basename(tag).replace(/:.*/, ""))) {
+  for (const [name, repoTags] of Map.groupBy(tags, shortName)) {
     const content = contents[name];
     if (content === undefined) throw new Error(`nobody knows what is in the image ${name}`);
     const { programs, folder = ".", entrypoint = [], withDebian = false } = content;
     const layers = withDebian ? ["debian.tar"] : [];
     if (programs.length > 0) {
       const files = programs.flatMap((program) => ["-C", folderWith(program, [...folders, own]), program]);
-      await layer(`${name}.tar`, `--transform=s,^,${folder}/,`, ...files);
+      await layer(`${name}.tar`, `--transform=s,^,${folder}/,`, ...files, ...(content.files ? ["-C", content.files, "."] : []));
       layers.push(`${name}.tar`);
     }
     const about = {
@@ -86,6 +99,18 @@ export async function makeContainerImages(image: string, folders: readonly strin
   await writeFile(join(draft, "aliases"), aliases.join(""));
   await run([join(import.meta.dirname, "import-images.sh"), draft, join(image, "containerd"), own]);
   await rm(draft, { recursive: true });
+}
+
+/** The images of add-ons that are made of the programs in these folders. */
+export function imagesOfAddOns(folders: readonly string[]): readonly string[] {
+  return addOnImages.filter((image) => {
+    const { optional, programs = [] } = contents[shortName(image)] ?? {};
+    return !optional || programs.every((program) => folders.some((each) => existsSync(join(each, program))));
+  });
+}
+
+function shortName(image: string): string {
+  return basename(image).replace(/:.*/, "");
 }
 
 function folderWith(program: string, folders: readonly string[]): string {

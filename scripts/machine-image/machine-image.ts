@@ -1,6 +1,5 @@
 import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
-import { addOnImages } from "../../src/addons/addons.ts";
 import { buildOnce } from "../go/build-once.ts";
 import {
   ensureCoreDns,
@@ -10,7 +9,7 @@ import {
   ensureNodePrograms,
 } from "../kubernetes/programs.ts";
 import { ensurePackages, forImages } from "../lab/packages.ts";
-import { makeContainerImages } from "./container-images.ts";
+import { imagesOfAddOns, makeContainerImages } from "./container-images.ts";
 import { makeDebian } from "./debian.ts";
 
 /** Whatever is in these folders may change the image. */
@@ -18,17 +17,18 @@ const sources = [import.meta.dirname, join(import.meta.dirname, "../../lab/machi
 
 /**
  * The folder with the image of real machines: Debian's root file system (`root`), and containerd's folder with the images that
- * kubeadm asks for (`containerd`). Built once into the user's cache, as root. Throws BuildError.
+ * kubeadm asks for (`containerd`). Built once into the user's cache, as root. `more`: folders with programs of optional add-ons.
+ * Throws BuildError.
  */
-export async function ensureMachineImage({ log }: { log(line: string): void }): Promise<string> {
+export async function ensureMachineImage({ log }: { log(line: string): void }, more: readonly string[] = []): Promise<string> {
   const kubernetes = await ensureKubernetes({ log });
   await ensurePackages(log, forImages);
   const node = await ensureNodePrograms({ log });
-  const pods = [await ensureCoreDns({ log }), await ensureFlannel({ log }), await ensureMetricsServer({ log })];
+  const pods = [await ensureCoreDns({ log }), await ensureFlannel({ log }), await ensureMetricsServer({ log }), ...more];
   return buildOnce({
     what: "the image of real machines",
     kind: "machine-image",
-    inputs: [kubernetes, node, pods, addOnImages, await Promise.all(sources.map(texts))],
+    inputs: [kubernetes, node, pods, imagesOfAddOns(pods), await Promise.all(sources.map(texts))],
     log,
     build: async (draft) => {
       log("making an image of Debian 12: once, some minutes");

@@ -1,4 +1,5 @@
-import { instanceSpecs, type ReplicaSpec } from "../cluster/cluster-spec.ts";
+import { type ClusterSpec, instanceSpecs, type ReplicaSpec } from "../cluster/cluster-spec.ts";
+import { granteesOf, grants } from "../cluster/grants.ts";
 import type { Answer, Answers } from "../doctor/answers.ts";
 import { constraints } from "../doctor/constraints.ts";
 import { bucketPermissions, identities, projectPermissions, replicaRoles } from "../doctor/permissions.ts";
@@ -8,16 +9,18 @@ import type { GoogleClient } from "../google/client.ts";
 import type { Endpoints } from "../google/endpoints.ts";
 import { exists } from "../google/exists.ts";
 import { GoogleError } from "../google/google-error.ts";
+import { Instances } from "../google/instances.ts";
 import { enabledApis } from "../google/project/apis.ts";
 import { bucketSettings } from "../google/project/bucket-settings.ts";
 import { cpusOf, findNetwork, findSubnetwork, natsOf, quotasOf } from "../google/project/compute.ts";
 import { effectivePolicy } from "../google/project/organization-policy.ts";
 import { heldOnBucket, heldPermissions, permissionsOfRole } from "../google/project/permissions.ts";
-import { projectApi } from "../google/project/project-api.ts";
+import { type ProjectApi, projectApi } from "../google/project/project-api.ts";
 import { findZones } from "../google/zones.ts";
 import { findTerraform } from "../terraform/binary.ts";
 import { providerLock } from "../terraform/google-provider.ts";
 import { TerraformError } from "../terraform/terraform-error.ts";
+import { parseStatus, statusAttribute } from "../topology/status-report.ts";
 
 /**
  * Asks everything that `examine` wants to know, at the same time. A refusal is an answer. Throws where there are no valid
@@ -56,12 +59,27 @@ export async function askProject(
   });
   const own = replicaRoles[spec.endpoint.kind];
   const ofEndpoint = own && { addressMover: await answerOf(permissionsOfRole(api, own.id)) };
-  if (backend.kind !== "gcs") return { ...asked, ...ofEndpoint };
+  const ofAddOns = await askAddOns(spec, api, new Instances(client, endpoints));
+  if (backend.kind !== "gcs") return { ...asked, ...ofEndpoint, ...ofAddOns };
   const ofBucket = await all({
     bucket: answerOf(bucketSettings(api, backend.bucket)),
     bucketPermissions: answerOf(heldOnBucket(api, backend.bucket, bucketPermissions(role))),
   });
-  return { ...asked, ...ofEndpoint, ...ofBucket };
+  return { ...asked, ...ofEndpoint, ...ofAddOns, ...ofBucket };
+}
+
+async function askAddOns(spec: ClusterSpec, api: ProjectApi, instances: Instances): Promise<Pick<Answers, "addOns">> {
+  const roles = granteesOf(spec).map((name) => [name, answerOf(permissionsOfRole(api, grants[name].role))] as const);
+  if (roles.length === 0) return {};
+  return { addOns: await all({ roles: all(Object.fromEntries(roles)), granted: answerOf(granted(spec, instances)) }) };
+}
+
+async function granted({ project, controlPlane }: ClusterSpec, instances: Instances) {
+  const reports = await Promise.all(
+    controlPlane.replicas.map((each) => instances.guestAttribute({ project, ...each }, statusAttribute)),
+  );
+  const known = reports.map((text) => parseStatus(text ?? "")?.granted).filter((names) => !!names);
+  return known.length === 0 ? undefined : [...new Set(known.flat())];
 }
 
 async function answerOf<T>(question: Promise<T>): Promise<Answer<T>> {

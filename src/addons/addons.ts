@@ -1,11 +1,20 @@
 import type { ClusterSpec } from "../cluster/cluster-spec.ts";
 import type { AddOn } from "./addon.ts";
+import { cloudControllerManager } from "./cloud-controller-manager/cloud-controller-manager.ts";
 import { coredns } from "./coredns/coredns.ts";
 import { flannel } from "./flannel/flannel.ts";
 import { metricsServer } from "./metrics-server/metrics-server.ts";
+import { persistentDisk } from "./persistent-disk/persistent-disk.ts";
 import { workers } from "./workers/workers.ts";
 
-const addOns = { flannel, coredns, "metrics-server": metricsServer, workers } satisfies Record<string, AddOn>;
+const addOns = {
+  flannel,
+  coredns,
+  "metrics-server": metricsServer,
+  workers,
+  "cloud-controller-manager": cloudControllerManager,
+  "persistent-disk": persistentDisk,
+} satisfies Record<string, AddOn>;
 
 /** The images of all add-ons, each as `NAME:TAG@DIGEST`. */
 export const addOnImages: readonly string[] = Object.values(addOns).flatMap(({ images = [] }) => images);

@@ -1,6 +1,7 @@
 import type { Manifest } from "./addon.ts";
 
-const replica = "node-role.kubernetes.io/control-plane";
+/** The label, and the taint, that kubeadm gives the Nodes of replicas. */
+export const replicaLabel = "node-role.kubernetes.io/control-plane";
 
 /**
  * One pod on each replica. So there is one from the cluster's first minute, they survive what the API survives, and no drain of
@@ -23,8 +24,8 @@ export function onReplicas(
         metadata: { labels },
         spec: {
           priorityClassName: "system-cluster-critical",
-          nodeSelector: { [replica]: "" },
-          tolerations: [{ key: replica, effect: "NoSchedule" }],
+          nodeSelector: { [replicaLabel]: "" },
+          tolerations: [{ key: replicaLabel, effect: "NoSchedule" }],
           ...pod,
         },
       },
@@ -41,3 +42,6 @@ export function confined(...add: readonly string[]) {
     capabilities: { drop: ["ALL"], ...(add.length > 0 && { add }) },
   };
 }
+
+/** The security context of a container that needs neither capabilities nor a user of its own. */
+export const asNobody = { ...confined(), runAsNonRoot: true, runAsUser: 65534 };

@@ -17,3 +17,14 @@ export function binding(metadata: Manifest["metadata"], name: string, subject: o
 function kindFor({ namespace }: Manifest["metadata"]): string {
   return namespace === undefined ? "ClusterRole" : "Role";
 }
+
+/** A rule of a role. Verbs and resources are divided by spaces; the core group is the empty text. */
+export function may(verbs: string, group: string, resources: string) {
+  return { apiGroups: [group], resources: resources.split(" "), verbs: verbs.split(" ") };
+}
+
+/** The rules by which pods elect a leader with these Leases, and touch no others (A10). */
+export function mayLead(...resourceNames: readonly string[]) {
+  const group = "coordination.k8s.io";
+  return [may("create", group, "leases"), { ...may("get update", group, "leases"), resourceNames }];
+}

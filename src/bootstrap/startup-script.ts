@@ -1,3 +1,4 @@
+import { compactPython } from "./compact-python.ts";
 import { installFile } from "./here-document.ts";
 import { instanceFile, instanceFiles } from "./instance-files.ts";
 
@@ -26,6 +27,10 @@ export function startupScript(): string {
 function installFiles(): string {
   const program = instanceFiles().filter((file) => file.endsWith(".py") || file === "packages.sh");
   const places = [...settings, ...program.map((file) => [file, `"$program.new"/${file}`, "0644"] as const)];
-  const blocks = places.map(([file, path, mode]) => `  ${installFile(path, mode, instanceFile(file))}`);
+  const blocks = places.map(([file, path, mode]) => `  ${installFile(path, mode, shipped(file))}`);
   return `install_files() {\n${blocks.join("")}}\n`;
+}
+
+function shipped(file: string): string {
+  return file.endsWith(".py") ? compactPython(instanceFile(file)) : instanceFile(file);
 }

@@ -117,6 +117,7 @@ export const codes = {
   Q114: { severity: "error", title: "Secret in the values of a chart" },
   Q115: { severity: "warning", title: "Value that looks like a secret" },
   Q116: { severity: "warning", title: "Chart that is not ready" },
+  Q117: { severity: "warning", title: "Add-on that waits for its grant" },
 } as const satisfies Record<string, CodeEntry>;
 
 /** A code of the registry. */

@@ -58,6 +58,13 @@ export interface Answers {
   readonly role: Answer<readonly string[] | undefined>;
   /** Those of the role by which replicas move a virtual IP. Absent where there is none to move. */
   readonly addressMover?: Answer<readonly string[] | undefined>;
+  /** Absent where no add-on calls Google. */
+  readonly addOns?: {
+    /** Permissions of their roles, by add-on. */
+    readonly roles: Readonly<Record<string, Answer<readonly string[] | undefined>>>;
+    /** Those that Google accepts, as replicas report it; undefined where none does. */
+    readonly granted: Answer<readonly string[] | undefined>;
+  };
   /** Those of the needed permissions that it has on the bucket. Absent where the state is in no bucket. */
   readonly bucketPermissions?: Answer<readonly string[] | undefined>;
   readonly bucket?: Answer<BucketSettings | undefined>;

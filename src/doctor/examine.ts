@@ -1,4 +1,5 @@
 import type { Answers } from "./answers.ts";
+import { addOnGrants, addOnRoles } from "./checks/add-on-grants.ts";
 import { addressMoverRole } from "./checks/address-mover.ts";
 import { apis } from "./checks/apis.ts";
 import { bucket } from "./checks/bucket.ts";
@@ -16,7 +17,7 @@ type Check = (subject: Subject, answers: Answers) => readonly Finding[];
 /** In the order in which things are mended. */
 const checks: readonly Check[] = [
   ...[terraform, apis, permissions, addressMoverRole, bucket],
-  ...[places, quotas, network, organization],
+  ...[places, quotas, network, organization, addOnRoles, addOnGrants],
 ];
 
 /** All findings at once. What could not be asked because an API is off is one finding. */

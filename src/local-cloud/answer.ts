@@ -1,27 +1,27 @@
 import type { Cloud } from "./cloud.ts";
 import { CloudError } from "./cloud-error.ts";
 import { changesSomething, dispatch } from "./dispatch.ts";
-import type { Machine } from "./driver.ts";
 import { faultError, faultReply } from "./faults/failure.ts";
 import type { Fault } from "./faults/fault.ts";
 import { strike } from "./faults/strike.ts";
+import type { Account } from "./identity/account-rights.ts";
 import { redact } from "./redaction.ts";
 import type { Reply, Request } from "./request.ts";
 
 /**
- * Answers one call of any of Google's APIs; every call that is to change something goes into the journal. `instance`: the one that
- * calls, if one does.
+ * Answers one call of any of Google's APIs; every call that is to change something goes into the journal. `account`: the service
+ * account that calls, if one does.
  */
-export function answer(cloud: Cloud, request: Request, instance?: Machine): Reply {
+export function answer(cloud: Cloud, request: Request, account?: Account): Reply {
   const { method, query } = request;
   const search = new URLSearchParams(redact(query) as Record<string, string>).toString();
   const path = search === "" ? request.path : `${request.path}?${search}`;
   const fault = strike(cloud.store, { method, path });
-  if (fault !== undefined) return suffer(cloud, request, { fault, path, instance });
-  if (!changesSomething(request)) return dispatch(cloud, request, { instance });
+  if (fault !== undefined) return suffer(cloud, request, { fault, path, account });
+  if (!changesSomething(request)) return dispatch(cloud, request, { account });
   const call = { method, path, ...journalBody(request) };
   try {
-    const reply = dispatch(cloud, request, { instance });
+    const reply = dispatch(cloud, request, { account });
     cloud.finish({ ...call, status: reply.status, ...(reply.resource ? { resource: reply.resource } : {}) });
     return reply;
   } catch (error) {
@@ -35,7 +35,7 @@ export function answer(cloud: Cloud, request: Request, instance?: Machine): Repl
 function suffer(
   cloud: Cloud,
   request: Request,
-  { fault, path, instance }: { readonly fault: Fault; readonly path: string; readonly instance: Machine | undefined },
+  { fault, path, account }: { readonly fault: Fault; readonly path: string; readonly account: Account | undefined },
 ): Reply {
   const { method } = request;
   const call = { method, path, ...journalBody(request) };
@@ -46,7 +46,7 @@ function suffer(
   let carried: Reply | undefined;
   try {
     if (late || fault.carriedOut)
-      carried = dispatch(cloud, request, { fails: late && !hangs ? error : undefined, hangs, instance });
+      carried = dispatch(cloud, request, { fails: late && !hangs ? error : undefined, hangs, account });
   } catch (refusal) {
     if (!(refusal instanceof CloudError)) throw refusal;
   }

@@ -5,6 +5,8 @@ import type { Driver, DriverFactory, DriverHost, Machine } from "./driver.ts";
 import { type Facts, factsOf } from "./facts.ts";
 import type { Fault } from "./faults/fault.ts";
 import { clearFaults, inject } from "./faults/strike.ts";
+import type { Account } from "./identity/account-rights.ts";
+import { accountOf, answerTokens } from "./identity/federation.ts";
 import { type CallEntry, Journal } from "./journal.ts";
 import { machinesOf, notify } from "./machines.ts";
 import { networkOf } from "./network-view.ts";
@@ -25,8 +27,8 @@ export interface CloudParts {
   /** How long an instance takes to get or to lose an alias IP. Absent: as long as any operation. */
   readonly aliasMs?: (() => number) | undefined;
   readonly driver: DriverFactory;
-  /** Answers a call that an instance makes. */
-  readonly answer: (cloud: Cloud, request: Request, instance: Machine) => Reply;
+  /** Answers a call that is made as a service account. */
+  readonly answer: (cloud: Cloud, request: Request, account: Account) => Reply;
   /** null: nothing outlives the process. */
   readonly directory: StateDirectory | null;
   /** null: everybody may do everything. */
@@ -182,6 +184,14 @@ export class Cloud {
         return reply;
       },
       callCompute: (machine, request) => this.#parts.answer(this, request, machine),
+      callFederated: (request) => {
+        // Google's controllers use the beta API for what the other has, too.
+        const stable = { ...request, path: request.path.replace(/^\/compute\/beta\//, "/compute/v1/") };
+        return (
+          answerTokens(store, request, clock.now()) ??
+          this.#parts.answer(this, stable, accountOf(store, request, clock.now()))
+        );
+      },
       repair: (id) => {
         const instance = store.instances.values().find((each) => each.id === id);
         if (instance === undefined) return;

@@ -1,6 +1,6 @@
 import type { Cloud } from "./cloud.ts";
 import { CloudError, notImplemented } from "./cloud-error.ts";
-import { readCompute } from "./compute/compute-read.ts";
+import { listZones, readCompute } from "./compute/compute-read.ts";
 import { parseComputePath } from "./compute/compute-request.ts";
 import type { ComputeCall } from "./compute/operation.ts";
 import { findOperation, operationView } from "./compute/operations.ts";
@@ -8,9 +8,9 @@ import { keyOf } from "./compute/resource.ts";
 import { requireDocumented, requireTrue } from "./discovery/as-documented.ts";
 import { findMethod } from "./discovery/find-method.ts";
 import { givenBy, takenBy } from "./discovery/keep-fields.ts";
-import type { Machine } from "./driver.ts";
-import { computeCall, requireRights } from "./identity/account-rights.ts";
+import { type Account, computeCall, requireRights } from "./identity/account-rights.ts";
 import { answerIdentity } from "./identity/identity-api.ts";
+import { answerIdentityPools } from "./identity/identity-pools.ts";
 import { answerResourcePolicy } from "./identity/resource-policies.ts";
 import { callerOf, heldPermissions, requirePermissions } from "./permissions/identities.ts";
 import { subjectOf } from "./permissions/subject.ts";
@@ -27,8 +27,8 @@ export interface Circumstances {
   readonly fails?: CloudError | undefined;
   /** The operation that the call starts does not end. */
   readonly hangs?: boolean;
-  /** The one that calls, with the rights of its service account. */
-  readonly instance?: Machine | undefined;
+  /** The service account that an instance or an add-on calls as. */
+  readonly account?: Account | undefined;
 }
 
 /**
@@ -36,8 +36,8 @@ export interface Circumstances {
  * the permissions that it needs. Throws CloudError.
  */
 export function dispatch(cloud: Cloud, request: Request, circumstances: Circumstances = {}): Reply {
-  const { instance } = circumstances;
-  const caller = instance === undefined ? callerOf(request, cloud.identities) : { permissions: null };
+  const { account } = circumstances;
+  const caller = account === undefined ? callerOf(request, cloud.identities) : { permissions: null };
   const { method, path, query } = request;
   const found = findMethod(method, path);
   if (found === undefined) {
@@ -50,7 +50,7 @@ export function dispatch(cloud: Cloud, request: Request, circumstances: Circumst
   const sent = found.id.startsWith("storage.") ? undefined : jsonBody(request);
   requireDocumented(found, { query, body: sent });
   const body = takenBy(found, sent);
-  if (instance !== undefined) requireRights(cloud.store, instance, computeCall(cloud.store, found.id, path, body));
+  if (account !== undefined) requireRights(cloud.store, account, computeCall(cloud.store, found.id, path, body));
   else requirePermissions(caller, found.id, path, () => subjectOf(cloud.store, request, body));
   const asked = askedPermissions(found.id, query, body);
   const [, bucket] = /^\/storage\/v1\/b\/([^/]+)\/iam\//.exec(path) ?? [];
@@ -69,7 +69,7 @@ function answerApi(cloud: Cloud, request: Request, body: unknown, circumstances:
   const { store } = cloud;
   const now = cloud.clock.now();
   const call = { method, path, query, body };
-  const apart = answerProject(store, call) ?? answerResourcePolicy(store, call);
+  const apart = answerProject(store, call) ?? answerIdentityPools(store, call) ?? answerResourcePolicy(store, call);
   if (apart !== undefined) return apart;
   if (path.startsWith("/compute/")) return answerCompute(cloud, call, now, circumstances);
   const reply = answerStorage(store, request, now) ?? answerSecrets(store, call, now) ?? answerIdentity(store, call);
@@ -79,6 +79,8 @@ function answerApi(cloud: Cloud, request: Request, body: unknown, circumstances:
 
 function answerCompute(cloud: Cloud, call: ComputeCall, now: number, { fails, hangs }: Circumstances): Reply {
   const { method, path, query } = call;
+  const [, project] = /^\/compute\/v1\/projects\/([^/]+)\/zones$/.exec(path) ?? [];
+  if (project !== undefined) return ok(listZones(cloud.store, project, query["filter"]));
   const { place, collectionName, name, verb } = parseComputePath(method, path);
   if (collectionName === "operations" && name !== undefined && (method === "GET" || verb === "wait"))
     return ok(operationView(findOperation(cloud.store, keyOf(place, collectionName, name)), now));

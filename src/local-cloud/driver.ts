@@ -21,6 +21,7 @@ export interface Machine {
   readonly project: string;
   readonly zone: string;
   readonly name: string;
+  readonly machineType: string;
   readonly running: boolean;
   readonly metadata: Readonly<Record<string, string>>;
   /** Email address; null without a service account. */
@@ -60,6 +61,8 @@ export interface DriverHost {
   callSecrets(machine: Machine, call: SecretCall): Reply;
   /** The same for one of Compute Engine. */
   callCompute(machine: Machine, request: Request): Reply;
+  /** Answers a pod that exchanges a token of its cluster, or calls with what it got for one. Throws CloudError. */
+  callFederated(request: Request): Reply;
   /** Lets the managed group of the instance with that ID make it again, under its name: it fails its health check. */
   repair(id: string): void;
   /** Puts into the journal what has just happened, and keeps the driver's state. */

@@ -17,6 +17,7 @@ function machineOf(store: Store, instance: Instance): Machine {
     project,
     zone: lastPart(scope),
     name: instance.name,
+    machineType: instance.machineType,
     running: instance.status === "RUNNING",
     metadata: Object.fromEntries(instance.metadata.map(({ key, value }) => [key, value])),
     serviceAccount: instance.serviceAccounts[0]?.email ?? null,

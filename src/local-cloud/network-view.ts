@@ -93,27 +93,50 @@ export function networkOf(store: Store): CloudNetwork {
     }),
     firewall: firewallOf(store),
     watched: watchedOf(store),
-    balancers: store.forwardingRules.values().map((rule) => {
-      const service = store.backendServices.get(rule.backendService);
-      const check = store.healthChecks.get(service?.healthChecks[0] ?? "");
-      const groups = (service?.backends ?? []).flatMap(({ group }) => store.instanceGroups.get(group) ?? []);
-      const backends = groups.flatMap((group) =>
-        group.instances.flatMap((key) => {
-          const instance = store.instances.get(key)?.id;
-          return instance === undefined ? [] : [{ instance, group: group.key }];
-        }),
-      );
-      return {
-        id: rule.id,
-        name: lastPart(rule.key),
-        ip: rule.IPAddress,
-        ports: rule.ports ?? (rule.portRange ? [rule.portRange] : []),
-        probe: check === undefined ? null : healthCheckTarget(check),
-        drainingSeconds: Number(Object(service?.["connectionDraining"])["drainingTimeoutSec"] ?? 0),
-        groups: groups.map((group) => group.key),
-        backends: backends.sort((a, b) => a.instance.localeCompare(b.instance)),
-      };
+    balancers: store.forwardingRules.values().map((rule) => ({
+      id: rule.id,
+      name: lastPart(rule.key),
+      ip: rule.IPAddress,
+      // GCE writes a single port as a range, too.
+      ports: rule.ports ?? (rule.portRange ? [[...new Set(rule.portRange.split("-"))].join("-")] : []),
+      ...(rule.target === undefined ? behindService(store, rule.backendService ?? "") : behindPool(store, rule.target)),
+    })),
+  };
+}
+
+function behindService(store: Store, key: string) {
+  const service = store.backendServices.get(key);
+  const check = store.healthChecks.get(service?.healthChecks[0] ?? "");
+  return {
+    probe: check === undefined ? null : healthCheckTarget(check),
+    drainingSeconds: Number(Object(service?.["connectionDraining"])["drainingTimeoutSec"] ?? 0),
+    ...membersOf(
+      store,
+      (service?.backends ?? []).flatMap(({ group }) => store.instanceGroups.get(group) ?? []),
+    ),
+  };
+}
+
+function behindPool(store: Store, key: string) {
+  const pool = store.targetPools.get(key);
+  const check = store.httpHealthChecks.get(pool?.healthChecks[0] ?? "");
+  return {
+    probe: check === undefined ? null : healthCheckTarget({ ...check, type: "HTTP", httpHealthCheck: check }),
+    drainingSeconds: 0,
+    ...membersOf(store, pool === undefined ? [] : [pool]),
+  };
+}
+
+function membersOf(store: Store, groups: readonly { readonly key: string; readonly instances: readonly string[] }[]) {
+  const backends = groups.flatMap((group) =>
+    group.instances.flatMap((key) => {
+      const instance = store.instances.get(key)?.id;
+      return instance === undefined ? [] : [{ instance, group: group.key }];
     }),
+  );
+  return {
+    groups: groups.map(({ key }) => key),
+    backends: backends.sort((a, b) => a.instance.localeCompare(b.instance)),
   };
 }
 

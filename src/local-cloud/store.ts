@@ -2,6 +2,7 @@ import type { BackendService } from "./compute/balancing/backend-service.ts";
 import type { ForwardingRule } from "./compute/balancing/forwarding-rule.ts";
 import type { HealthCheck } from "./compute/balancing/health-check.ts";
 import type { InstanceGroup } from "./compute/balancing/instance-group.ts";
+import type { HttpHealthCheck, TargetPool } from "./compute/balancing/target-pool.ts";
 import type { Disk } from "./compute/instances/disk.ts";
 import type { Instance } from "./compute/instances/instance.ts";
 import type { InstanceGroupManager } from "./compute/instances/instance-group-manager.ts";
@@ -12,6 +13,7 @@ import type { Router } from "./compute/network/router.ts";
 import type { Subnetwork } from "./compute/network/subnetwork.ts";
 import type { Operation } from "./compute/operation.ts";
 import type { Fault } from "./faults/fault.ts";
+import type { AccessToken, IdentityProvider } from "./identity/identity-provider.ts";
 import type { Policy } from "./identity/policy.ts";
 import type { ServiceAccount } from "./identity/service-account.ts";
 import type { OrganizationPolicy } from "./project/organization-policy.ts";
@@ -34,6 +36,8 @@ export class Store extends Tables {
   readonly instanceTemplates = this.table<InstanceTemplate>();
   readonly routers = this.table<Router>();
   readonly subnetworks = this.table<Subnetwork>();
+  readonly targetPools = this.table<TargetPool>();
+  readonly httpHealthChecks = this.table<HttpHealthCheck>();
   readonly operations = this.table<Operation>();
   readonly objects = this.table<StoredObject>();
   readonly buckets = this.table<Bucket>();
@@ -43,6 +47,12 @@ export class Store extends Tables {
   readonly organizationPolicies = this.table<OrganizationPolicy>();
   readonly policies = this.table<Policy>();
   readonly serviceAccounts = this.table<ServiceAccount>();
+  /** Permissions of the roles that projects have made, by `projects/P/roles/ID`. */
+  readonly roles = this.table<readonly string[]>();
+  /** Workload identity pools, by their names with the project's number: of each, its providers by ID. */
+  readonly identityPools = this.table<Readonly<Record<string, IdentityProvider>>>();
+  /** What was given for the tokens of such providers, by the SHA-256 of its text. */
+  readonly accessTokens = this.table<AccessToken>();
   readonly secrets = this.table<Secret>();
   readonly secretVersions = this.table<SecretVersion>();
   /** Guest attributes by instance ID, then by `namespace/key`. */

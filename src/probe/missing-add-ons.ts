@@ -1,4 +1,5 @@
 import type { Diagnostic } from "../cluster/diagnostic.ts";
+import { isGrantee } from "../cluster/grants.ts";
 import type { ChangePlan } from "../plan/step.ts";
 import type { StatusReport } from "../topology/status-report.ts";
 import type { Topology } from "../topology/topology.ts";
@@ -16,8 +17,11 @@ export function missingAddOns({ steps }: ChangePlan, observed: Topology, snapsho
   const reports = replicas.flatMap(({ name }) => snapshot.get(name) ?? []);
   const admits = names.includes(admission);
   const drains = steps.some(({ kind }) => kind === "drain-pool");
-  const isOutdated = ({ addOns, nodes, draining }: StatusReport) =>
-    addOns === undefined || (admits && nodes === undefined) || (drains && draining === undefined);
+  const isOutdated = ({ addOns, nodes, draining, granted }: StatusReport) =>
+    addOns === undefined ||
+    (names.some(isGrantee) && granted === undefined) ||
+    (admits && nodes === undefined) ||
+    (drains && draining === undefined);
   const outdated = reports.filter(isOutdated).map(({ name }) => name);
   if (names.length > 0 && outdated.length > 0) {
     const message = `${outdated.join(", ")} cannot ${drains ? "drain nodes" : admits ? "let nodes join" : "install add-ons"} yet: an earlier release of Quorate has started what runs there`;

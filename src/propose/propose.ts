@@ -10,6 +10,7 @@ import { healthOf } from "../probe/health.ts";
 import { livePreflight } from "../probe/live-preflight.ts";
 import { missingAddOns } from "../probe/missing-add-ons.ts";
 import { missingCharts } from "../probe/missing-charts.ts";
+import { missingGrants } from "../probe/missing-grants.ts";
 import { missingNodes } from "../probe/missing-nodes.ts";
 import type { Snapshot } from "../probe/watch.ts";
 import type { Topology } from "../topology/topology.ts";
@@ -44,7 +45,8 @@ export function propose(proposal: Proposal): Plan {
   const fit =
     missing.length > 0 ? refusedPlan(spec.name, observed, missing) : fitting(change, observed, snapshot, request);
   const possible = observed !== null && drift.length > 0 ? atLeastRevert(fit, observed, drift) : fit;
-  return detailPlan(possible, observed, stackSettings(spec), basis, drift);
+  const diagnostics = [...possible.diagnostics, ...missingGrants(possible, observed, snapshot)];
+  return detailPlan({ ...possible, diagnostics }, observed, stackSettings(spec), basis, drift);
 }
 
 function fitting(

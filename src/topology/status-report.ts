@@ -62,6 +62,11 @@ export const statusReport = z.object({
   /** The add-ons that are in the cluster as it is told, and ready. Absent from reports of earlier versions. */
   addOns: names.optional(),
   /**
+   * Of the add-ons that need a grant, those that have it. The others are off, and count as ready. null while that is not known; absent
+   * from reports of earlier versions.
+   */
+  granted: names.nullish(),
+  /**
    * Of each chart that it is told of, or that is not removed yet: why it is not ready; null where it is. null as a whole while that is
    * not known, or cannot be read: the rest of the report counts all the same. Absent from reports of earlier versions.
    */

@@ -3,8 +3,11 @@ import { addOnImages, addOnManifests } from "../../src/addons/addons.ts";
 import type { ClusterSpec } from "../../src/cluster/cluster-spec.ts";
 import { specOf } from "../kit/cluster/cluster-fixture.ts";
 
-const manifests = (network: ClusterSpec["addons"]["network"]) =>
-  addOnManifests(specOf("b", undefined, { addons: { network, metricsServer: network !== "none", charts: [] } }));
+const manifests = (network: ClusterSpec["addons"]["network"], kubernetesVersion = "1.36.3") => {
+  const on = network !== "none";
+  const addons = { network, metricsServer: on, cloudControllerManager: on, persistentDisk: on, charts: [] };
+  return addOnManifests(specOf("b", undefined, { kubernetesVersion, addons }));
+};
 
 test("nothing is told of where the file asks for no add-on", () => {
   expect(manifests("none")).toBeUndefined();
@@ -17,7 +20,8 @@ test("C3: Flannel gives pods the file's range", () => {
 });
 
 test("images of add-ons are pinned by their digests", () => {
-  const images = [...(manifests("flannel") ?? "").matchAll(/"image": "([^"]+)"/g)].map(([, image]) => image);
+  const all = ["1.34.0", "1.35.0", "1.36.0"].map((version) => manifests("flannel", version)).join();
+  const images = [...all.matchAll(/"image": "([^"]+)"/g)].map(([, image]) => image);
   expect(new Set(images)).toEqual(new Set(addOnImages));
   for (const image of images) expect(image).toMatch(/^[\w./-]+:v[\w.-]+@sha256:[0-9a-f]{64}$/);
 });

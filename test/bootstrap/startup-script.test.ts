@@ -1,6 +1,7 @@
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "@jest/globals";
+import { compactPython } from "../../src/bootstrap/compact-python.ts";
 import { instanceFile, instanceFiles } from "../../src/bootstrap/instance-files.ts";
 import { startupScript } from "../../src/bootstrap/startup-script.ts";
 import { literal, unliteral } from "../../src/constructs/cdktf/literal.ts";
@@ -18,7 +19,7 @@ test("every file that runs on an instance is in it", () => {
     .map((entry) => join(entry.parentPath, entry.name).slice(folder.length + 1));
   expect(found.sort()).toEqual(instanceFiles());
   for (const name of instanceFiles()) {
-    const lines = instanceFile(name).split("\n");
+    const lines = (name.endsWith(".py") ? compactPython : String)(instanceFile(name)).split("\n");
     expect([name, script.includes(lines.at(-3) ?? "")]).toEqual([name, true]);
   }
   expect(script).not.toContain("# @");

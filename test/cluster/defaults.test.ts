@@ -19,7 +19,7 @@ spec:
 
 test("the shortest file gets every default", () => {
   expect(parseClusterFile(shortest, "cluster.yaml").spec).toEqual({
-    addons: { network: "none", metricsServer: false, charts: [] },
+    addons: { network: "none", metricsServer: false, cloudControllerManager: false, persistentDisk: false, charts: [] },
     name: "prod",
     project: "acme-prod",
     region: "europe-west1",

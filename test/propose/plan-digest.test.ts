@@ -67,6 +67,8 @@ const keys: Readonly<Record<string, string>> = {
   "spec.workers.spot": pool("spot: true"),
   "spec.workers.autoRepair": pool("autoRepair: false"),
   "spec.addons.metricsServer": "spec: { addons: { metricsServer: true } }",
+  "spec.addons.cloudControllerManager": "spec: { addons: { cloudControllerManager: true } }",
+  "spec.addons.persistentDisk": "spec: { addons: { persistentDisk: true } }",
   "spec.addons.network": "spec: { addons: { network: flannel } }",
   "spec.addons.charts.name": chartsPart({ name: "other" }),
   "spec.addons.charts.chart": chartsPart({ chart: "oci://example.com/other" }),

@@ -1,6 +1,6 @@
 import type { AddOn } from "../addon.ts";
-import { confined, onReplicas } from "../on-replicas.ts";
-import { binding, rbac, role } from "../rights.ts";
+import { asNobody, onReplicas } from "../on-replicas.ts";
+import { binding, may, rbac, role } from "../rights.ts";
 
 const name = "metrics-server";
 const image =
@@ -12,7 +12,7 @@ const group = "metrics.k8s.io";
 const port = 4443;
 
 const probe = (path: string) => ({ httpGet: { scheme: "HTTPS", path, port }, timeoutSeconds: 5 });
-const reading = (api: string) => ({ apiGroups: [api], resources: ["nodes", "pods"], verbs: ["get", "list", "watch"] });
+const reading = (api: string) => may("get list watch", api, "nodes pods");
 
 const container = {
   name,
@@ -28,7 +28,7 @@ const container = {
   livenessProbe: { ...probe("/livez"), failureThreshold: 10 },
   // It runs beside etcd.
   resources: { requests: { cpu: "50m", memory: "200Mi" }, limits: { memory: "2Gi" } },
-  securityContext: { ...confined(), runAsNonRoot: true, runAsUser: 65534 },
+  securityContext: asNobody,
   volumeMounts: [{ name: "certificates", mountPath: "/certificates" }],
 };
 
@@ -38,7 +38,7 @@ export const metricsServer: AddOn = {
   isWanted: ({ addons }) => addons.metricsServer,
   manifests: () => [
     { apiVersion: "v1", kind: "ServiceAccount", metadata },
-    role({ name }, reading(""), { apiGroups: [""], resources: ["nodes/metrics"], verbs: ["get"] }),
+    role({ name }, reading(""), may("get", "", "nodes/metrics")),
     binding({ name }, name, account),
     binding({ name: `${name}:ask-who-may` }, "system:auth-delegator", account),
     binding(metadata, "extension-apiserver-authentication-reader", account),

@@ -13,6 +13,16 @@ const schema = z
       title: "Metrics server",
       description: "Whether Quorate installs metrics-server, which `kubectl top` and horizontal pod autoscalers need.",
     }),
+    cloudControllerManager: z.boolean().default(false).meta({
+      title: "Cloud controller manager",
+      description:
+        "Whether Services of the type LoadBalancer get a load balancer. It is off until an administrator grants it its rights.",
+    }),
+    persistentDisk: z.boolean().default(false).meta({
+      title: "Persistent disks",
+      description:
+        "Whether Quorate installs the CSI driver for persistent disks, and storage classes. It is off until an administrator grants it its rights.",
+    }),
     charts: charts.schema,
   })
   .meta({ title: "Add-ons", description: "What Quorate keeps in the cluster beside the control plane." })

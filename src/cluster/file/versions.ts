@@ -29,3 +29,11 @@ export function providerVersionProblem(version: string): Problem | undefined {
     remedy: "Write one version in full, such as 6.50.0, so that plan and apply run the same provider",
   };
 }
+
+/** A minor version of Kubernetes 1 that Quorate supports. */
+export type Minor = (typeof minors)[number];
+
+/** The minor of a version that a cluster spec has. */
+export function minorOf(version: string): Minor {
+  return Number(version.split(".")[1]) as Minor;
+}

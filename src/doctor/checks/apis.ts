@@ -1,3 +1,4 @@
+import { granteesOf } from "../../cluster/grants.ts";
 import type { Answers } from "../answers.ts";
 import { neededApis } from "../apis.ts";
 import { type Finding, missing, ok, unknown } from "../finding.ts";
@@ -8,7 +9,7 @@ const subject = "APIs";
 
 /** The APIs are on. */
 export function apis({ spec, workflow }: Subject, { apis }: Answers): readonly Finding[] {
-  const needed = neededApis(workflow);
+  const needed = neededApis(workflow || granteesOf(spec).length > 0);
   const command = (names: readonly string[]) => [enableApis(spec.project, names)];
   if ("refused" in apis) return [unknown(subject, apis.refused, command(needed))];
   const off = needed.filter((name) => !apis.value.includes(name));

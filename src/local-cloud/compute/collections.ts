@@ -4,8 +4,9 @@ import { backendServices } from "./balancing/backend-services.ts";
 import { forwardingRules } from "./balancing/forwarding-rules.ts";
 import { healthChecks } from "./balancing/health-checks.ts";
 import { instanceGroups } from "./balancing/instance-groups.ts";
+import { httpHealthChecks, targetPools } from "./balancing/target-pools.ts";
 import type { AnyCollection, Collection } from "./collection.ts";
-import { disks } from "./instances/disks.ts";
+import { disks, regionDisks } from "./instances/disks.ts";
 import { instanceGroupManagers } from "./instances/instance-group-managers.ts";
 import { instanceTemplates } from "./instances/instance-templates.ts";
 import { instances } from "./instances/instances.ts";
@@ -36,4 +37,7 @@ export const collections: readonly AnyCollection[] = Object.values({
   instanceTemplates,
   routers,
   subnetworks,
-} satisfies Collections);
+  targetPools,
+  httpHealthChecks,
+  regionDisks,
+} satisfies Collections & Record<string, AnyCollection>);

@@ -2,6 +2,7 @@ import { notFound, notImplemented } from "../cloud-error.ts";
 import type { Store } from "../store.ts";
 import type { AnyCollection, Json } from "./collection.ts";
 import { type ComputePath, parseComputePath } from "./compute-request.ts";
+import { filtered } from "./filter.ts";
 import { imageFamilyView, imageView } from "./instances/image.ts";
 import { networkView } from "./network/network.ts";
 import { cpusOf, regionQuotas } from "./quotas.ts";
@@ -35,15 +36,13 @@ function view(store: Store, collection: AnyCollection, resource: Resource): Json
   });
 }
 
-/** A list, whole; of filters only `name=X` and `name eq X` are known. */
+/** A list, on one page. */
 function list(store: Store, at: ComputePath, collection: AnyCollection, query: Readonly<Record<string, string>>): Json {
   const prefix = keyOf(at.place, collection.name, "");
-  const filter = query["filter"];
-  const [, wanted] = /^\(?name\s*(?:=|eq)\s*"?([-a-z0-9]+)"?\)?$/.exec(filter ?? "") ?? [];
-  if (filter !== undefined && wanted === undefined) throw notImplemented("GET", `${prefix}?filter=${filter}`);
-  const items = resourcesIn(store, at, collection)
-    .filter((resource) => resource.key.startsWith(prefix) && (wanted === undefined || resource.name === wanted))
+  const all = resourcesIn(store, at, collection)
+    .filter((resource) => resource.key.startsWith(prefix))
     .map((resource) => view(store, collection, resource));
+  const items = filtered(all, query["filter"], prefix);
   return { kind: `${collection.kind}List`, id: prefix, selfLink: link(prefix.slice(0, -1)), items };
 }
 
@@ -69,7 +68,7 @@ function readGiven(store: Store, method: string, path: string, at: ComputePath):
   throw notImplemented(method, path);
 }
 
-function placeView(store: Store, { place }: ComputePath): Json {
+function placeView(store: Store, { place }: Pick<ComputePath, "place">): Json {
   const key = `projects/${place.project}/${place.scope}`;
   const name = lastPart(place.scope);
   const base = { id: "1", name, selfLink: link(key), status: "UP", description: name };
@@ -82,4 +81,12 @@ function placeView(store: Store, { place }: ComputePath): Json {
     };
   if (!regionNames().includes(regionOf(place))) throw notFound(key);
   return { kind: "compute#zone", ...base, region: link(`projects/${place.project}/regions/${regionOf(place)}`) };
+}
+
+/** The list of all zones. */
+export function listZones(store: Store, project: string, filter: string | undefined): Json {
+  const zones = regionNames()
+    .flatMap(zonesOf)
+    .map((zone) => placeView(store, { place: { project, scope: `zones/${zone}` } }));
+  return { kind: "compute#zoneList", items: filtered(zones, filter, `projects/${project}/zones`) };
 }

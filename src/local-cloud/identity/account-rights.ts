@@ -6,6 +6,9 @@ import { rolesWith } from "../permissions/roles.ts";
 import type { Store } from "../store.ts";
 import { hasRole } from "./policies.ts";
 
+/** Whose rights count: those of an instance, or of the account that an add-on has logged in as. */
+export type Account = Pick<Machine, "project" | "serviceAccount">;
+
 /** A call that an instance makes: its method, what it is about as `Needs` says, and the resource that rights are asked on. */
 interface AccountCall {
   readonly id: MethodId;
@@ -13,25 +16,31 @@ interface AccountCall {
   readonly resourceOf: (permission: string) => string;
 }
 
-/** Refuses a call for which the service account of an instance lacks a role, on the resource or on the project. Throws CloudError: 403. */
+/** Refuses a call for which a service account lacks a role, on the resource or on the project. Throws CloudError: 403. */
 export function requireRights(
   store: Store,
-  { project, serviceAccount }: Machine,
+  { project, serviceAccount }: Account,
   { id, subject, resourceOf }: AccountCall,
 ): void {
   for (const permission of neededPermissions(methodNeeds[id], subject)) {
     const resource = resourceOf(permission);
-    const roles = rolesWith(permission, project);
+    const custom = store.roles
+      .entries()
+      .flatMap(([role, permissions]) => (permissions.includes(permission) ? [role] : []));
+    const roles = [...rolesWith(permission, project), ...custom];
     if (serviceAccount === null || !hasRole(store, serviceAccount, roles, [resource, `projects/${project}`]))
       throw denied(id, permission, resource);
   }
 }
 
-/** A call of Compute Engine about an instance: rights to its subnetwork are asked there. */
+/** A call of Compute Engine about an instance: rights to its subnetwork and to its account are asked there. */
 export function computeCall(store: Store, id: MethodId, path: string, subject: unknown): AccountCall {
   const resource = /projects\/[^/]+\/zones\/[^/]+\/instances\/[^/]+/.exec(path)?.[0] ?? path;
-  const [nic] = store.instances.get(resource)?.networkInterfaces ?? [];
-  const resourceOf = (permission: string) =>
-    permission.startsWith("compute.subnetworks.") ? (nic?.subnetwork ?? resource) : resource;
+  const instance = store.instances.get(resource);
+  const others: Readonly<Record<string, string | undefined>> = {
+    subnetworks: instance?.networkInterfaces[0]?.subnetwork,
+    serviceAccounts: store.serviceAccounts.get(instance?.serviceAccounts[0]?.email ?? "")?.name,
+  };
+  const resourceOf = (permission: string) => others[permission.split(".")[1] ?? ""] ?? resource;
   return { id, subject, resourceOf };
 }

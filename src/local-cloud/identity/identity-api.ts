@@ -42,12 +42,17 @@ function answerServiceAccounts(store: Store, { method, path, body }: IdentityCal
     const account = createServiceAccount(store, project, body);
     return ok({ ...account }, account.name);
   }
-  if (encoded === undefined || verb !== undefined) throw notImplemented(method, path);
+  if (encoded === undefined) throw notImplemented(method, path);
   const reference = decodeURIComponent(encoded);
+  if (verb !== undefined) {
+    const { name } = findServiceAccount(store, reference);
+    return verb === "setIamPolicy" ? ok(setPolicy(store, name, body), name) : ok(getPolicy(store, name));
+  }
   const resource = `projects/${project}/serviceAccounts/${reference}`;
   if (method === "GET") return ok({ ...findServiceAccount(store, reference) });
   if (method === "PATCH") return ok({ ...updateServiceAccount(store, reference, body) }, resource);
   if (method === "DELETE") {
+    store.policies.delete(findServiceAccount(store, reference).name);
     deleteServiceAccount(store, reference);
     return ok({}, resource);
   }

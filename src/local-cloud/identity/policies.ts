@@ -42,10 +42,10 @@ export function hasRole(store: Store, email: string, roles: readonly string[], r
     .some((entry) => roles.includes(entry.role) && entry.members.includes(`serviceAccount:${email}`));
 }
 
-/** Of roles that projects make themselves, the local cloud knows one. A new project has none. */
+/** A project has the roles that it has made and, unless it is new, the one that moves addresses. */
 function requireRole(store: Store, role: string): void {
   const [, project, id] = /^projects\/([^/]+)\/roles\/(.+)$/.exec(role) ?? [];
-  if (project !== undefined && (id !== addressMover.id || store.newProjects))
+  if (project !== undefined && store.roles.get(role) === undefined && (id !== addressMover.id || store.newProjects))
     throw new CloudError(400, "badRequest", `Role (${role}) does not exist in the resource's hierarchy.`);
 }
 

@@ -7,10 +7,11 @@ const accesses = ["secretmanager.versions.access"];
 const changes = ["create", "update", "delete", "setIamPolicy"].map((act) => `secretmanager.secrets.${act}`);
 const everything = [...reads, ...versions, ...adds, ...accesses, ...changes];
 
-/** What roles allow, as far as the local cloud asks what a service account may do: with secrets and with addresses. */
+/** What roles allow, as far as the local cloud asks what a service account may do. */
 const rolePermissions: Readonly<Record<string, readonly string[]>> = {
   "roles/owner": [...everything, ...addressMover.permissions, "compute.subnetworks.use"],
   "roles/compute.networkUser": ["compute.subnetworks.use"],
+  "roles/iam.serviceAccountUser": ["iam.serviceAccounts.actAs"],
   "roles/secretmanager.admin": everything,
   "roles/secretmanager.secretAccessor": accesses,
   "roles/secretmanager.secretVersionAdder": adds,

@@ -1,6 +1,6 @@
 import * as z from "zod";
 import { addressMover } from "../../topology/names.ts";
-import { notFound } from "../cloud-error.ts";
+import { alreadyExists, notFound } from "../cloud-error.ts";
 import { projectQuotas } from "../compute/quotas.ts";
 import { link, parseBody } from "../compute/resource.ts";
 import { ok, type Reply } from "../request.ts";
@@ -15,6 +15,10 @@ export interface ProjectCall {
   readonly body: unknown;
 }
 
+const roleBody = z.object({
+  roleId: z.string().regex(/^[\w.]{3,64}$/),
+  role: z.looseObject({ includedPermissions: z.array(z.string()) }),
+});
 const servicesBody = z.looseObject({ serviceIds: z.array(z.string()).min(1).max(20) });
 
 /** Answers what concerns a project as a whole: its APIs, quotas, rights and policies. Undefined for other paths. */
@@ -48,8 +52,17 @@ export function answerProject(store: Store, { method, path, body }: ProjectCall)
       return ok({ ...setOrganizationPolicy(store, project, body) }, `projects/${project}`);
     case "GET /roles": {
       const name = `projects/${project}${what}`;
+      const includedPermissions = store.roles.get(name);
+      if (includedPermissions !== undefined) return ok({ name, includedPermissions });
       if (store.newProjects || !name.endsWith(`/${addressMover.id}`)) throw notFound(name);
       return ok({ name, includedPermissions: [...addressMover.permissions] });
+    }
+    case "POST /roles": {
+      const { roleId, role } = parseBody(roleBody, body, "request");
+      const name = `projects/${project}/roles/${roleId}`;
+      if (store.roles.get(name) !== undefined) throw alreadyExists(name);
+      store.roles.set(name, role.includedPermissions);
+      return ok({ ...role, name }, name);
     }
     default:
       return undefined;

@@ -35,6 +35,8 @@ export function statusReport(
     dataBytes: member === undefined ? null : 20_480,
     extraSans: serves ? extraSans(machine) : [],
     etcdServers: serves ? (etcdServers(machine) ?? []) : [],
+    // A simulated cluster has no keys that Google could be given.
+    granted: [],
     addOns: serves ? addOns(machine) : [],
     charts: serves ? Object.fromEntries(charts(machine).map((name) => [name, null])) : null,
     nodes: serves ? readyNodes(world, key) : null,

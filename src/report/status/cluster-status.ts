@@ -5,7 +5,7 @@ import type { Health } from "../../plan/health.ts";
 import { instanceNames, instancesOf } from "../../topology/fleet.ts";
 import type { StatusReport } from "../../topology/status-report.ts";
 import type { Instance, Topology } from "../../topology/topology.ts";
-import { addOnNames, isAddOnReady } from "../../topology/workloads/add-ons.ts";
+import { addOnNames, isAddOnReady, waitsForGrant } from "../../topology/workloads/add-ons.ts";
 import { chartStates } from "../../topology/workloads/charts.ts";
 import { groupsOf, readyNodes, sizeOf } from "../../topology/workloads/pools.ts";
 import type { ClusterStatus, LockStatus, ReplicaStatus } from "../json/status-document.ts";
@@ -59,6 +59,10 @@ export function clusterStatus(subject: Subject, { topology, health, reports, end
       ...distinct(replicas.flatMap(addOnNames)).map((name) => ({
         name,
         ready: isAddOnReady(name, [...reports.values()]),
+        ...(waitsForGrant(name, [...reports.values()]) && {
+          ready: false,
+          reason: "it is off until it has its grant, which `quorate doctor` prints",
+        }),
       })),
       ...chartStates(replicas, [...reports.values()]).map((state) => ({ ...state, name: `chart/${state.name}` })),
     ],

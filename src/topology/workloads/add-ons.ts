@@ -1,4 +1,5 @@
 import { isDeepStrictEqual } from "node:util";
+import { isGrantee } from "../../cluster/grants.ts";
 import { sorted } from "../sorted.ts";
 import type { StatusReport } from "../status-report.ts";
 import type { Instance } from "../topology.ts";
@@ -31,4 +32,10 @@ export function addOnChanges(before: Instance, after: Instance) {
 export function isAddOnReady(name: string, reports: readonly StatusReport[]): boolean | null {
   const known = reports.flatMap(({ addOns }) => (addOns === undefined ? [] : [addOns]));
   return known.length === 0 ? null : known.some((names) => names.includes(name));
+}
+
+/** Whether replicas say that an add-on is off, because Google does not accept it yet. */
+export function waitsForGrant(name: string, reports: readonly StatusReport[]): boolean {
+  const known = reports.flatMap(({ granted }) => (granted ? [granted] : []));
+  return isGrantee(name) && known.length > 0 && !known.flat().includes(name);
 }

@@ -46,7 +46,7 @@ export function specOf(
     },
     etcd: { topology: "stacked", quorumReads: true, disk: { type: "pd-ssd", sizeGb: 50 } },
     workers: [],
-    addons: { network: "none", metricsServer: false, charts: [] },
+    addons: { network: "none", metricsServer: false, cloudControllerManager: false, persistentDisk: false, charts: [] },
     terraform: { backend: { kind: "gcs", bucket: "acme-quorate" }, googleProviderVersion: "5.39.0" },
     ...changes,
   };

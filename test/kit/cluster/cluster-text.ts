@@ -34,6 +34,8 @@ export interface Wanted {
   readonly podNetwork?: "flannel";
   /** Whether metrics-server runs on that network. */
   readonly metricsServer?: boolean;
+  /** Whether Services get load balancers, and claims persistent disks. */
+  readonly cloudAddOns?: boolean;
   readonly charts?: readonly ChartSpec[];
   /** Nodes for workloads: how many, by the pool's name. Each pool is in the zones of the replicas. */
   readonly pools?: Readonly<Record<string, number>>;
@@ -79,6 +81,8 @@ export function clusterText(wanted: Wanted): string {
       addons: (wanted.podNetwork ?? wanted.charts) && {
         network: wanted.podNetwork,
         metricsServer: wanted.metricsServer,
+        cloudControllerManager: wanted.cloudAddOns,
+        persistentDisk: wanted.cloudAddOns,
         charts: wanted.charts,
       },
       terraform: {

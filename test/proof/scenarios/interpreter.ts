@@ -177,6 +177,6 @@ function specIn(words: string): ClusterSpec {
       replicas: spec.controlPlane.replicas.map((each) => ({ ...each, machineType: machineType ?? each.machineType })),
     },
     etcd: { ...spec.etcd, disk: { sizeGb: spec.etcd.disk.sizeGb } },
-    addons: { network: options.includes("flannel") ? "flannel" : "none", metricsServer: false, charts: [] },
+    addons: { ...spec.addons, network: options.includes("flannel") ? "flannel" : "none" },
   };
 }

@@ -12,12 +12,13 @@ export const forwardingRuleBody = z.looseObject({
   network: z.string().optional(),
   subnetwork: z.string().optional(),
   allowGlobalAccess: z.boolean().optional(),
-  backendService: z.string(),
+  backendService: z.string().optional(),
+  target: z.string().optional(),
   labels: labels.optional(),
 });
 
 /**
- * A regional forwarding rule of a passthrough load balancer. `backendService` is a key, and so are `network` and `subnetwork`, which
- * internal ones have.
+ * A regional forwarding rule of a passthrough load balancer. It has the key of a `backendService`, or of a pool as its `target`.
+ * `network` and `subnetwork` are keys, too, which internal ones have.
  */
 export type ForwardingRule = z.output<typeof forwardingRuleBody> & Resource & { readonly IPAddress: string };

@@ -17,21 +17,17 @@ export const forwardingRules: Collection<ForwardingRule> = {
   create: (write, body) => {
     const request = parseBody(forwardingRuleBody, { loadBalancingScheme: "EXTERNAL", ...Object(body) });
     const identity = identify(write, "forwardingRules", request.name);
-    const backendService = referenceKey("resource.backendService", request.backendService, write.place.project);
-    const service = write.store.backendServices.get(backendService);
-    if (service === undefined) throw notFound(backendService);
-    if (service.loadBalancingScheme !== request.loadBalancingScheme)
-      throw invalid("resource.backendService", backendService, "The load balancing schemes do not match.");
     return {
       ...request,
       ...unlabelled,
       ...identity,
-      backendService,
+      ...(request.target === undefined ? toService(write, request) : toPool(write, request, request.target)),
       ...addresses[request.loadBalancingScheme](write, request, identity.key),
     };
   },
   view: (_store, rule) => ({
-    backendService: link(rule.backendService),
+    backendService: rule.backendService && link(rule.backendService),
+    target: rule.target && link(rule.target),
     ...(rule.network && rule.subnetwork ? { network: link(rule.network), subnetwork: link(rule.subnetwork) } : {}),
     labelFingerprint: labelFingerprint(rule),
     fingerprint: fingerprint(rule),
@@ -40,6 +36,23 @@ export const forwardingRules: Collection<ForwardingRule> = {
 };
 
 type Request = z.output<typeof forwardingRuleBody>;
+
+function toService(write: Write, request: Request) {
+  const backendService = referenceKey("resource.backendService", request.backendService ?? "", write.place.project);
+  const service = write.store.backendServices.get(backendService);
+  if (service === undefined) throw notFound(backendService);
+  if (service.loadBalancingScheme !== request.loadBalancingScheme)
+    throw invalid("resource.backendService", backendService, "The load balancing schemes do not match.");
+  return { backendService };
+}
+
+function toPool({ store, place }: Write, request: Request, reference: string) {
+  const target = referenceKey("resource.target", reference, place.project);
+  if (store.targetPools.get(target) === undefined) throw notFound(target);
+  if (request.backendService !== undefined || request.loadBalancingScheme !== "EXTERNAL")
+    throw invalid("resource.target", target, "Only an external rule without a backend service can have a target pool.");
+  return { target };
+}
 
 /** Where the rule's traffic comes in, by the scheme of the load balancer: the reserved IP that it names, or any free one. */
 const addresses = { EXTERNAL: external, INTERNAL: internal } satisfies Record<

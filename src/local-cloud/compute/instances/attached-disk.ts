@@ -46,8 +46,10 @@ export function detachDisk(write: Write, instance: Instance): Instance {
 function attachExisting(write: Write, request: Request, index: number): AttachedDisk {
   const field = `resource.disks[${index}].source`;
   const source = referenceKey(field, request.source ?? "", write.place.project);
-  if (write.store.disks.get(source) === undefined) throw notFound(source);
-  if (placeOf(source).scope !== write.place.scope) throw invalid(field, source, "Disk must be in the instance's zone.");
+  const disk = write.store.disks.get(source);
+  if (disk === undefined) throw notFound(source);
+  if (!(disk.replicaZones ?? [placeOf(source).scope]).some((zone) => zone.endsWith(write.place.scope)))
+    throw invalid(field, source, "Disk must be in the instance's zone.");
   const [user] = diskUsers(write.store, source);
   if (user !== undefined) throw inUse(source, user);
   return { ...request, source, deviceName: request.deviceName || `persistent-disk-${index}` };

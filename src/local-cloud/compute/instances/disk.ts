@@ -6,6 +6,8 @@ export const diskBody = z.looseObject({
   sizeGb: z.coerce.number().int().min(1).max(65536).default(10),
   type: z.string().optional(),
   sourceImage: z.string().optional(),
+  /** The two zones of a regional disk. */
+  replicaZones: z.array(z.string()).length(2).optional(),
   labels: labels.optional(),
 });
 

@@ -3,7 +3,8 @@ import { inUse, invalid, notFound } from "../../cloud-error.ts";
 import type { Collection } from "../collection.ts";
 import { diskUsers } from "../in-use.ts";
 import { labelFingerprint, setLabels } from "../labels.ts";
-import { keyOf, lastPart, link, type Place, parseBody } from "../resource.ts";
+import { zonesOf } from "../region.ts";
+import { keyOf, lastPart, link, type Place, parseBody, regionOf } from "../resource.ts";
 import { identify } from "../write.ts";
 import { type Disk, diskBody } from "./disk.ts";
 import { resolveImage } from "./image.ts";
@@ -58,5 +59,18 @@ export const disks: Collection<Disk> = {
         throw invalid("sizeGb", String(sizeGb), `New disk size must be larger than current size ${disk.sizeGb}.`);
       return { ...disk, sizeGb };
     },
+  },
+};
+
+/** Disks with a copy in each of two zones. They are in the same table. */
+export const regionDisks: Collection<Disk> = {
+  ...disks,
+  level: "regions",
+  create: (write, body) => {
+    const disk = disks.create(write, body);
+    const zones = zonesOf(regionOf(write.place)).filter((zone) => disk.replicaZones?.map(lastPart).includes(zone));
+    if (zones.length !== 2)
+      throw invalid("resource.replicaZones", disk.replicaZones, "Must be two zones of the region.");
+    return { ...disk, replicaZones: zones.map((zone) => link(`projects/${write.place.project}/zones/${zone}`)) };
   },
 };

@@ -1,6 +1,6 @@
 import { alreadyExists, inUse, invalid } from "../../cloud-error.ts";
 import type { Collection } from "../collection.ts";
-import { addressUsers } from "../in-use.ts";
+import { addressUsers, externalIpUsers } from "../in-use.ts";
 import { labelFingerprint, setLabels, unlabelled } from "../labels.ts";
 import { link, parseBody, referenceKey, regionOf } from "../resource.ts";
 import { identify } from "../write.ts";
@@ -18,8 +18,15 @@ export const addresses: Collection<Address> = {
     const { store, place } = write;
     const identity = identify(write, "addresses", request.name);
     if (request.addressType === "EXTERNAL") {
-      if (request.address) throw invalid("resource.address", request.address, "External addresses are chosen by GCE.");
-      return { ...request, ...identity, address: freeExternalIp(store) };
+      const { address } = request;
+      // One that is in use, and not reserved, may be promoted.
+      if (
+        address &&
+        (externalIpUsers(store, address).length === 0 ||
+          store.addresses.values().some((each) => each.address === address))
+      )
+        throw invalid("resource.address", address, "External addresses are chosen by GCE.");
+      return { ...request, ...identity, address: address || freeExternalIp(store) };
     }
     const subnetwork = requireSubnetwork(
       store,
@@ -48,7 +55,8 @@ export const addresses: Collection<Address> = {
     };
   },
   beforeDelete: ({ store }, address) => {
-    const [user] = addressUsers(store, address);
+    // The rule of a target pool keeps the IP as an ephemeral one: Kubernetes relies on that.
+    const user = addressUsers(store, address).find((key) => store.forwardingRules.get(key)?.target === undefined);
     if (user !== undefined) throw inUse(address.key, user);
   },
   actions: { setLabels },

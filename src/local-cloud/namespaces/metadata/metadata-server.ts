@@ -101,8 +101,7 @@ export class MetadataServer {
 
   #callApi(machine: Machine, request: Request): Reply {
     const { method, path, query, headers, content } = request;
-    if (headers["authorization"] !== `Bearer ${this.#token}`)
-      throw new CloudError(401, "unauthorized", "Request had invalid authentication credentials.", "UNAUTHENTICATED");
+    if (headers["authorization"] !== `Bearer ${this.#token}`) return this.#host.callFederated(request);
     if (path.startsWith("/compute/")) return this.#host.callCompute(machine, request);
     return this.#host.callSecrets(machine, { method, path, query, body: parsed(content) });
   }

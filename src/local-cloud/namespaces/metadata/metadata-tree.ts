@@ -25,6 +25,7 @@ export function metadataTree(machine: Machine, forwardedIps: readonly string[]):
       })),
       hostname: fullName(machine),
       id: machine.id,
+      "machine-type": `projects/${number}/machineTypes/${machine.machineType}`,
       name,
       "network-interfaces": [
         {

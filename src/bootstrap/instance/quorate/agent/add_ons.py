@@ -83,6 +83,9 @@ class AddOns:
         workloads = [each for each in manifests if "template" in each.get("spec", {}) and not _WITHOUT_PODS]
         found = json.loads(self._kubectl(workloads, "get", "--output=json")) if workloads else {"items": []}
         running = found.get("items", [found])
+        # Some may have no Node to run on, but not all.
+        if running and all(each.get("status", {}).get("desiredNumberScheduled") == 0 for each in running):
+            return False
         # A cluster may have many Nodes: they are asked for only where some pods are missing.
         return all(_runs(each, 0) for each in running) or all(_runs(each, _silent_nodes(api)) for each in running)
 
@@ -116,7 +119,8 @@ def _runs(workload: Manifest, dead: int):
     if status.get("observedGeneration") != workload["metadata"]["generation"]:
         return False
     if workload["kind"] == "DaemonSet":
-        count = max(1, status.get("desiredNumberScheduled", 0) - dead)
+        desired = status.get("desiredNumberScheduled", 0)
+        count = max(min(1, desired), desired - dead)
         return count <= min(status.get("updatedNumberScheduled", 0), status.get("numberReady", 0))
     count = workload["spec"]["replicas"]
     return count == status.get("updatedReplicas", 0) == status.get("readyReplicas", 0) == status.get("replicas", 0)

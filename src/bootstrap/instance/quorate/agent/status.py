@@ -25,6 +25,7 @@ def report(
     extra_sans: Iterable[str] = (),
     etcd_servers: Iterable[str] = (),
     add_ons: Iterable[str] = (),
+    granted: list[str] | None = None,
     charts: dict[str, Any] | None = None,
     nodes: dict[str, int] | None = None,
     draining: dict[str, Any] | None = None,
@@ -35,7 +36,7 @@ def report(
     `extra_sans`: names that the cluster's file adds, and for which the API server answers. `etcd_servers`: hosts of the etcd nodes
     that it was started with. `add_ons`: those that are in the cluster as it is told, and ready. `nodes`: how many nodes of each group
     are ready; None: not known. `draining`: of each group of nodes that this replica drains, how many nodes still have pods, and which
-    pods do not go.
+    pods do not go. `granted`: the add-ons that Google accepts.
     """
     return {
         "name": name,
@@ -55,6 +56,7 @@ def report(
         "extraSans": list(extra_sans),
         "etcdServers": sorted(etcd_servers),
         "addOns": list(add_ons),
+        "granted": granted,
         "charts": charts,
         "nodes": nodes,
         "draining": draining or {},

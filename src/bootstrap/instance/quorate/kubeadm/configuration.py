@@ -81,18 +81,14 @@ def node_join_documents(settings: Settings, discovery: str):
     labels = [
         # Without the number that a pool has which has taken the place of another one.
         f"quorate.dev/pool={settings.pool.split('-')[0]}",
-        f"topology.kubernetes.io/region={settings.region}",
-        f"topology.kubernetes.io/zone={settings.zone}",
         *filter(None, [settings.node_labels]),
     ]
-    taints = {"register-with-taints": settings.node_taints} if settings.node_taints else {}
-    arguments = _arguments({"node-labels": ",".join(labels), **taints})
     return [
         {
             "apiVersion": API_VERSION,
             "kind": "JoinConfiguration",
             "discovery": {"file": {"kubeConfigPath": discovery}},
-            "nodeRegistration": {**_registration(settings), "kubeletExtraArgs": arguments},
+            "nodeRegistration": _registration(settings, labels),
             "patches": {"directory": NODE_PATCHES},
             "timeouts": _TIMEOUTS,
         }
@@ -196,5 +192,12 @@ def _local_endpoint(settings: Settings):
     return {"advertiseAddress": settings.ip, "bindPort": settings.port}
 
 
-def _registration(settings: Settings):
-    return {"name": settings.name, "criSocket": "unix:///run/containerd/containerd.sock"}
+def _registration(settings: Settings, labels: Sequence[str] = ()):
+    """A kubelet says itself what a cloud controller manager would: no Node waits for one (docs/decisions/0071)."""
+    place = [f"topology.kubernetes.io/region={settings.region}", f"topology.kubernetes.io/zone={settings.zone}"]
+    arguments = {
+        "provider-id": f"gce://{settings.project}/{settings.zone}/{settings.name}",
+        "node-labels": ",".join([*place, *labels]),
+        **({"register-with-taints": settings.node_taints} if settings.node_taints else {}),
+    }
+    return {"name": settings.name, "criSocket": "unix:///run/containerd/containerd.sock", "kubeletExtraArgs": _arguments(arguments)}

@@ -35,6 +35,7 @@ class Agent(ServingLoop):
             api_ready=ready,
             certificate_days=self._try("certificates", lambda: days_left(time.time())) if begun else None,
             extra_sans=self._names(ready),
+            granted=self._granted,
             add_ons=self._keep_add_ons(ready),
             charts=self._keep_charts(ready),
             nodes=self._ready_nodes(ready),

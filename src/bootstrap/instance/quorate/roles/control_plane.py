@@ -88,6 +88,7 @@ class Agent(ServingLoop):
             certificate_days=self._try("certificates", lambda: days_left(time.time())) if local else None,
             disk_percent=self._try("data disk", disk.percent_used),
             extra_sans=self._names(ready),
+            granted=self._granted,
             add_ons=self._keep_add_ons(ready),
             charts=self._keep_charts(ready),
             nodes=self._ready_nodes(ready),

@@ -7,6 +7,7 @@ from dataclasses import replace
 from quorate import packages, tls
 from quorate.agent.add_ons import AddOns
 from quorate.agent.charts import Charts
+from quorate.agent.grants import Grants
 from quorate.agent.helm import Helm
 from quorate.agent.kubelet_certificates import KubeletCertificates
 from quorate.agent.lease import Lease
@@ -43,6 +44,9 @@ class ServingLoop(Loop):
         self._workers = Workers(settings)
         lease = Lease(settings.name)
         self._kept = AddOns(lease, ADMIN)
+        self._grants = Grants()
+        # The add-ons that Google accepts; None: not known yet.
+        self._granted: list[str] | None = None
         self._pool_nodes = PoolNodes(settings, lease, ADMIN)
         self._kubelets = KubeletCertificates(settings)
         # Of which add-ons it is known that they are there, and what the replica was told then.
@@ -73,8 +77,15 @@ class ServingLoop(Loop):
 
     def _keep(self, told: str):
         self._try("workers", lambda: self._workers.admit(ADD_ON in json.loads(told or "{}")))
-        names = self._try("add-ons", lambda: self._kept.keep(tls.api_client(ADMIN), told))
+        names = self._try("add-ons", lambda: self._keep_allowed(tls.api_client(ADMIN), told))
         self._there = (names or (), told)
+
+    def _keep_allowed(self, api: tls.Client, told: str):
+        allowed, granted = self._grants.allowed(api, told)
+        if granted != self._granted:
+            # What was ready while it was off has yet to start.
+            self._there, self._granted = ((), None), granted
+        return self._kept.keep(api, allowed)
 
     def _keep_charts(self, ready: bool):
         """Why each chart is not ready; None as a whole while that is not known. Nothing waits for Helm."""

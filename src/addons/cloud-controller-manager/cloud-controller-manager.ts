@@ -1,0 +1,75 @@
+import { type Minor, minorOf } from "../../cluster/file/versions.ts";
+import { grants } from "../../cluster/grants.ts";
+import { gceName } from "../../topology/names.ts";
+import type { AddOn } from "../addon.ts";
+import { anyZone, googleAccess } from "../google-access.ts";
+import { asNobody, onReplicas } from "../on-replicas.ts";
+import { binding, may, mayLead, role } from "../rights.ts";
+
+const name = "cloud-controller-manager";
+const repository = `registry.k8s.io/cloud-provider-gcp/${name}`;
+const images = {
+  34: `${repository}:v34.2.0@sha256:3c0e6a99414cb090a7ec70217691b1dbeac31886e6b39bd1c8c3c07a1f5f4a2e`,
+  35: `${repository}:v35.0.8@sha256:5c801120f535c1e1bcbb2a840e6919fa26dcd7498ab93f5af02e26056f500e0f`,
+  36: `${repository}:v36.0.7@sha256:a4cc05c7b22871ed0ecea0d6b2622123b483e8c8ad1576195243fd176c4fffa8`,
+} satisfies Record<Minor, string>;
+const metadata = { name, namespace: "kube-system" };
+const account = { kind: "ServiceAccount", ...metadata };
+const probe = { httpGet: { scheme: "HTTPS", path: "/healthz", port: 10258 }, timeoutSeconds: 5 };
+/** Where it reads the cluster's ID, by which it names what load balancers share. */
+const clusterId = "ingress-uid";
+
+const rights = [
+  role(
+    { name },
+    may("get list watch", "", "nodes services"),
+    may("patch update", "", "services services/status"),
+    may("create patch update", "", "events"),
+  ),
+  binding({ name }, name, account),
+  role(metadata, ...mayLead(name), may("get list watch", "", "configmaps")),
+  binding(metadata, name, account),
+];
+
+/** Load balancers for Services (C3). It has no say about Nodes, which work without it (docs/decisions/0071). */
+export const cloudControllerManager: AddOn = {
+  images: Object.values(images),
+  isWanted: grants[name].isWanted,
+  manifests: (spec) => {
+    const google = googleAccess(spec, name, {
+      // Its word for: not by the metadata server.
+      "token-url": "nil",
+      "local-zone": anyZone(spec),
+      multizone: "true",
+      "network-name": spec.network.name,
+      "subnetwork-name": spec.network.subnetwork,
+      "node-tags": gceName.workerTag(spec.name),
+      "node-instance-prefix": `${spec.name}-`,
+    });
+    const container = {
+      name,
+      image: images[minorOf(spec.kubernetesVersion)],
+      command: [`/${name}`],
+      args: [
+        "--cloud-provider=gce",
+        `--cloud-config=${google.cloudConfig}`,
+        `--cluster-name=${spec.name}`,
+        "--controllers=service-lb-controller",
+        "--configure-cloud-routes=false",
+        "--profiling=false",
+      ],
+      readinessProbe: { ...probe, periodSeconds: 5 },
+      livenessProbe: { ...probe, failureThreshold: 10 },
+      resources: { requests: { cpu: "20m", memory: "64Mi" }, limits: { memory: "1Gi" } },
+      securityContext: asNobody,
+      ...google.container,
+    };
+    return [
+      ...google.manifests,
+      ...rights,
+      // It would draw one at random, and nobody could tell whose its resources are once the cluster is gone.
+      { apiVersion: "v1", kind: "ConfigMap", metadata: { ...metadata, name: clusterId }, data: { uid: spec.name } },
+      onReplicas(metadata, { "app.kubernetes.io/name": name }, { ...google.pod, containers: [container] }),
+    ];
+  },
+};

@@ -1,0 +1,37 @@
+import { granteesOf, grants } from "../../cluster/grants.ts";
+import type { Answers } from "../answers.ts";
+import { type Finding, missing, ok, unknown } from "../finding.ts";
+import { provideAccount, provideRole, trustCluster } from "../grant-commands.ts";
+import type { Subject } from "../subject.ts";
+
+/** Each add-on that calls Google has its role, with all that this release needs. */
+export function addOnRoles({ spec }: Subject, { addOns }: Answers): readonly Finding[] {
+  return granteesOf(spec).flatMap((grantee) => {
+    const [about, role, answer] = [`role for ${grantee}`, grants[grantee].role, addOns?.roles[grantee]];
+    if (answer === undefined) return [];
+    if ("refused" in answer) return unknown(about, answer.refused, provideRole(spec.project, grantee, undefined));
+    const commands = provideRole(spec.project, grantee, answer.value);
+    if (commands.length === 0) return ok(about, `${role} exists`);
+    return missing(about, `${role} ${answer.value === undefined ? "does not exist" : "lacks permissions"}`, commands);
+  });
+}
+
+/** Google accepts them. Replicas know that best: they try it. */
+export function addOnGrants({ spec }: Subject, { addOns }: Answers): readonly Finding[] {
+  const about = "grants of add-ons";
+  if (addOns === undefined) return [];
+  if ("refused" in addOns.granted) return [unknown(about, addOns.granted.refused)];
+  const granted = addOns.granted.value;
+  if (granted === undefined) {
+    const says = "need the keys of a cluster that runs: run this command again after the first apply";
+    return [{ state: "unknown", subject: about, says, commands: [] }];
+  }
+  const off = granteesOf(spec).filter((grantee) => !granted.includes(grantee));
+  if (off.length === 0) return [ok(about, `Google has accepted ${granted.join(", ")}`)];
+  const says = `off: ${off.join(", ")}. Go on where a command finds that something exists. Add-ons that were applied start some minutes later`;
+  const commands = [
+    ...(granted.length === 0 ? trustCluster(spec) : []),
+    ...off.flatMap((each) => provideAccount(spec, each)),
+  ];
+  return [missing(about, says, commands)];
+}
