@@ -53,6 +53,8 @@ mknod -m 600 dev/kmsg c 1 11
 touch dev/console
 
 write_settings "$host" "$disk"
+# Who trusts what the instance trusts takes the local cloud for Google.
+cat "$image/root/etc/ssl/certs/ca-certificates.crt" run/lab/google.crt >etc/ssl/certs/ca-certificates.crt
 enter_root
 # As systemd does on a machine: volumes that the kubelet mounts show up in containers.
 mount --make-rshared /

@@ -72,6 +72,13 @@ const helm: Module = {
   flags: ["-trimpath", "-ldflags", "-s -w"],
 };
 
+const cloudAddOns: Module = {
+  what: "the cloud controller manager and the CSI driver",
+  directory: join(import.meta.dirname, "cloud-add-ons"),
+  packages: ["tool", "./..."],
+  flags: ["-trimpath", "-ldflags", "-s -w -X main.version=lab"],
+};
+
 interface Options {
   log(line: string): void;
 }
@@ -109,6 +116,11 @@ export async function ensureMetricsServer({ log }: Options): Promise<string> {
 /** The folder with coredns, which answers the names of pods, built in the same way within two minutes. Throws BuildError. */
 export async function ensureCoreDns({ log }: Options): Promise<string> {
   return ensurePrograms("coredns", [coreDns], log);
+}
+
+/** The folder with the programs of the add-ons that call Google, built in the same way within 15 minutes. Throws BuildError. */
+export async function ensureCloudAddOns({ log }: Options): Promise<string> {
+  return ensurePrograms("cloud-add-ons", [cloudAddOns], log);
 }
 
 async function ensurePrograms(kind: string, modules: readonly Module[], log: Options["log"]): Promise<string> {

@@ -39,7 +39,11 @@ const contents: Readonly<Record<string, Content>> = {
   "csi-node-driver-registrar": cloudAddOn("csi-node-driver-registrar"),
   "csi-provisioner": cloudAddOn("csi-provisioner"),
   "csi-resizer": cloudAddOn("csi-resizer"),
-  "gcp-compute-persistent-disk-csi-driver": { ...cloudAddOn("gce-pd-csi-driver"), withDebian: true, files: join(import.meta.dirname, "disk-driver") },
+  "gcp-compute-persistent-disk-csi-driver": {
+    ...cloudAddOn("gce-pd-csi-driver"),
+    withDebian: true,
+    files: join(import.meta.dirname, "disk-driver"),
+  },
   debian: { programs: [], withDebian: true },
 };
 
@@ -81,7 +85,12 @@ export async function makeContainerImages(image: string, folders: readonly strin
     const layers = withDebian ? ["debian.tar"] : [];
     if (programs.length > 0) {
       const files = programs.flatMap((program) => ["-C", folderWith(program, [...folders, own]), program]);
-      await layer(`${name}.tar`, `--transform=s,^,${folder}/,`, ...files, ...(content.files ? ["-C", content.files, "."] : []));
+      await layer(
+        `${name}.tar`,
+        `--transform=s,^,${folder}/,`,
+        ...files,
+        ...(content.files ? ["-C", content.files, "."] : []),
+      );
       layers.push(`${name}.tar`);
     }
     const about = {

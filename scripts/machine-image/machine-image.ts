@@ -20,11 +20,19 @@ const sources = [import.meta.dirname, join(import.meta.dirname, "../../lab/machi
  * kubeadm asks for (`containerd`). Built once into the user's cache, as root. `more`: folders with programs of optional add-ons.
  * Throws BuildError.
  */
-export async function ensureMachineImage({ log }: { log(line: string): void }, more: readonly string[] = []): Promise<string> {
+export async function ensureMachineImage(
+  { log }: { log(line: string): void },
+  more: readonly string[] = [],
+): Promise<string> {
   const kubernetes = await ensureKubernetes({ log });
   await ensurePackages(log, forImages);
   const node = await ensureNodePrograms({ log });
-  const pods = [await ensureCoreDns({ log }), await ensureFlannel({ log }), await ensureMetricsServer({ log }), ...more];
+  const pods = [
+    await ensureCoreDns({ log }),
+    await ensureFlannel({ log }),
+    await ensureMetricsServer({ log }),
+    ...more,
+  ];
   return buildOnce({
     what: "the image of real machines",
     kind: "machine-image",

@@ -1,6 +1,7 @@
 import { expect, test } from "@jest/globals";
 import { planChange } from "../../src/change/plan-change.ts";
 import { missingAddOns } from "../../src/probe/missing-add-ons.ts";
+import { missingGrants } from "../../src/probe/missing-grants.ts";
 import { desiredTopology } from "../../src/topology/desired.ts";
 import { parseStatus, type StatusReport } from "../../src/topology/status-report.ts";
 import { poolSpec, specOf, startupScript } from "../kit/cluster/cluster-fixture.ts";
@@ -52,4 +53,17 @@ test("C2: a replica that cannot drain nodes yet is named before a gate waits for
 test("a replica that an earlier release has started is named before a gate waits for it in vain (Q087)", () => {
   expect(said(without, withFlannel)).toEqual([expect.stringMatching(/^Q087 prod-b cannot install add-ons yet/)]);
   expect(said(without, without)).toEqual([]);
+});
+
+test("C7: an add-on is said to be off where it is new, or a replica says so (Q117)", () => {
+  const withDisks = desiredTopology(specOf("b"), startupScript, '{"flannel":[],"persistent-disk":[]}');
+  const off = (from: typeof without | null, to: typeof without, granted?: readonly string[]) => {
+    const snapshot = granted ? new Map([["prod-b", { ...report("prod-b"), granted }]]) : null;
+    return missingGrants(planChange(from, to), from, snapshot).map(({ message }) => message.split(": ")[1]);
+  };
+  expect(off(null, withDisks)).toEqual(["persistent-disk"]);
+  expect(off(withDisks, withDisks, [])).toEqual(["persistent-disk"]);
+  expect(off(withDisks, withDisks, ["persistent-disk"])).toEqual([]);
+  expect(off(withDisks, withDisks)).toEqual([]);
+  expect(off(withDisks, without, [])).toEqual([]);
 });

@@ -2,7 +2,7 @@ import type { Store } from "../store.ts";
 import type { Table } from "../table.ts";
 import { backendServices } from "./balancing/backend-services.ts";
 import { forwardingRules } from "./balancing/forwarding-rules.ts";
-import { healthChecks } from "./balancing/health-checks.ts";
+import { globalHealthChecks, healthChecks } from "./balancing/health-checks.ts";
 import { instanceGroups } from "./balancing/instance-groups.ts";
 import { httpHealthChecks, targetPools } from "./balancing/target-pools.ts";
 import type { AnyCollection, Collection } from "./collection.ts";
@@ -40,4 +40,5 @@ export const collections: readonly AnyCollection[] = Object.values({
   targetPools,
   httpHealthChecks,
   regionDisks,
+  globalHealthChecks,
 } satisfies Collections & Record<string, AnyCollection>);

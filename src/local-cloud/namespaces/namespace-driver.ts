@@ -120,6 +120,7 @@ class NamespaceDriver implements Driver {
       power.forward(forwardedIps(network, id));
       power.metadata.changed();
     }
+    for (const { id, disks } of machines) this.#instances.get(id)?.plug(disks);
     dropDisks(this.#place, (id) => this.#host.diskExists(id));
     for (const disk of machines.flatMap((machine) => machine.disks.filter(({ boot }) => !boot)))
       void resizeDisk(this.#place, disk).catch((error: unknown) => process.stderr.write(`disk: ${error}\n`));

@@ -2,7 +2,8 @@ import type { Needs } from "./needs.ts";
 
 const backends: Needs = [
   ["compute.instanceGroups.use", "backends.group"],
-  ["compute.regionHealthChecks.useReadOnly", "healthChecks"],
+  ["compute.regionHealthChecks.useReadOnly", "healthChecks=.*regions/.*"],
+  ["compute.healthChecks.useReadOnly", "healthChecks=.*global/.*"],
 ];
 /** Whoever has instances made for them has to be allowed to make them. */
 const managed: Needs = ["compute.instances.create", "compute.disks.create", "compute.subnetworks.use"];
@@ -56,6 +57,11 @@ export const computeMethods = {
   "compute.forwardingRules.setLabels": ["compute.forwardingRules.setLabels"],
   "compute.globalOperations.get": ["compute.globalOperations.get"],
   "compute.globalOperations.wait": ["compute.globalOperations.get"],
+  "compute.healthChecks.delete": ["compute.healthChecks.delete"],
+  "compute.healthChecks.get": ["compute.healthChecks.get"],
+  "compute.healthChecks.insert": ["compute.healthChecks.create"],
+  "compute.healthChecks.list": ["compute.healthChecks.list"],
+  "compute.healthChecks.update": ["compute.healthChecks.update"],
   "compute.httpHealthChecks.delete": ["compute.httpHealthChecks.delete"],
   "compute.httpHealthChecks.get": ["compute.httpHealthChecks.get"],
   "compute.httpHealthChecks.insert": ["compute.httpHealthChecks.create"],

@@ -3,7 +3,8 @@ type Need = string | readonly [permission: string, where: string];
 
 /**
  * What a method needs. The subject of a call is its body; of a deletion, the resource that is deleted; of an upload, the
- * object that is overwritten. A path such as `disks.source` goes through lists; `addressType=INTERNAL` asks for a value.
+ * object that is overwritten. A path such as `disks.source` goes through lists; `addressType=INTERNAL` asks for a value, by a
+ * regular expression.
  */
 export type Needs = readonly Need[];
 
@@ -13,7 +14,9 @@ export function neededPermissions(needs: Needs, subject: unknown): readonly stri
     if (typeof need === "string") return [need];
     const [path = "", value] = need[1].split("=");
     const found = valuesAt(subject, path.split("."));
-    return found.some((each) => (value === undefined ? isSet(each) : String(each) === value)) ? [need[0]] : [];
+    return found.some((each) => (value === undefined ? isSet(each) : new RegExp(`^${value}$`).test(String(each))))
+      ? [need[0]]
+      : [];
   });
   return [...new Set(needed)];
 }

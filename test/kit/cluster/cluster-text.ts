@@ -39,6 +39,8 @@ export interface Wanted {
   readonly charts?: readonly ChartSpec[];
   /** Nodes for workloads: how many, by the pool's name. Each pool is in the zones of the replicas. */
   readonly pools?: Readonly<Record<string, number>>;
+  /** Letters of their zones; by default those of the replicas. */
+  readonly poolZones?: string;
   /** Machine type of their nodes. */
   readonly nodesMachineType?: string;
   readonly backend?: "gcs" | "local";
@@ -74,7 +76,7 @@ export function clusterText(wanted: Wanted): string {
         wanted.pools &&
         Object.entries(wanted.pools).map(([pool, size]) => ({
           name: pool,
-          zones: [...new Set(zones)].map((zone) => `${region}-${zone}`),
+          zones: [...new Set(wanted.poolZones ?? zones)].map((zone) => `${region}-${zone}`),
           size,
           machineType: wanted.nodesMachineType,
         })),

@@ -4,10 +4,10 @@ import { nodeNames, project, region, replicaNames, type Wanted } from "../cluste
 
 const zones = ["b", "c", "d"].map((letter) => `${region}-${letter}`);
 const collections = [
-  ...["addresses", "forwardingRules", "backendServices", "healthChecks", "routers"].map(
+  ...["addresses", "forwardingRules", "backendServices", "healthChecks", "routers", "targetPools", "disks"].map(
     (each) => `regions/${region}/${each}`,
   ),
-  "global/firewalls",
+  ...["firewalls", "healthChecks", "httpHealthChecks"].map((each) => `global/${each}`),
   ...zones.flatMap((zone) => ["instances", "disks", "instanceGroups"].map((each) => `zones/${zone}/${each}`)),
 ];
 

@@ -25,3 +25,6 @@ export const healthChecks: Collection<HealthCheck> = {
     if (user !== undefined) throw inUse(check.key, user.key);
   },
 };
+
+/** Internal load balancers of Services have these. They are in the same table. */
+export const globalHealthChecks: Collection<HealthCheck> = { ...healthChecks, level: "global" };

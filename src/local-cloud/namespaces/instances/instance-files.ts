@@ -7,8 +7,11 @@ import type { MachineKind } from "./machine-kinds.ts";
 
 const metadataIp = "169.254.169.254";
 const [secretManager, compute] = ["secretmanager.googleapis.internal", "compute.googleapis.internal"];
-/** Where those look who verify the tokens by which instances prove who they are. */
-const identity = ["accounts.google.com", "www.googleapis.com"];
+/** Where those look who verify the tokens by which instances prove who they are, and what add-ons call. */
+const secure = [
+  "accounts.google.com",
+  ...["www", "sts", "iamcredentials", "compute"].map((api) => `${api}.googleapis.com`),
+];
 /** What the gateway of an instance answers HTTPS with, and what the instance knows that by. */
 const [certificate, key] = ["google.crt", "google.key"];
 
@@ -49,7 +52,7 @@ export function writeInstanceFiles(folder: string, machine: Machine, kind: Machi
 /** Issues the certificate with which an instance's gateway pretends to be those names of Google. */
 export async function issueCertificate(folder: string): Promise<void> {
   if (existsSync(join(folder, certificate))) return;
-  const names = `subjectAltName=${identity.map((name) => `DNS:${name}`).join(",")}`;
+  const names = `subjectAltName=${secure.map((name) => `DNS:${name}`).join(",")}`;
   const curve = ["-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:prime256v1", "-nodes", "-days", "3650"];
   const files = ["-keyout", join(folder, key), "-out", join(folder, certificate)];
   await command(["openssl", "req", "-x509", ...curve, "-subj", "/CN=local cloud", "-addext", names, ...files]);
@@ -63,7 +66,7 @@ export function writeNames(folder: string, machine: Machine, machines: readonly 
   write(
     folder,
     "hosts",
-    `${metadataIp} metadata.google.internal ${[secretManager, compute, ...identity].join(" ")}\n${lines.join("")}`,
+    `${metadataIp} metadata.google.internal ${[secretManager, compute, ...secure].join(" ")}\n${lines.join("")}`,
   );
 }
 

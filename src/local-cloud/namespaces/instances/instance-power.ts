@@ -12,6 +12,7 @@ import { controlGroupOf, interfaceOf, markOf, namespaceOf, type Place, sharedFol
 import { attachDisk } from "./data-disk.ts";
 import { issueCertificate, writeInstanceFiles, writeNames } from "./instance-files.ts";
 import { type LabParts, type MachineKind, machineKind } from "./machine-kinds.ts";
+import { PluggedDisks } from "./plugged-disks.ts";
 import { RunningInstance } from "./running-instance.ts";
 
 /** What an instance tells of itself. */
@@ -34,6 +35,7 @@ export class InstancePower {
   readonly #router: Router;
   readonly #events: PowerEvents;
   #running: RunningInstance | null = null;
+  #disks: PluggedDisks | null = null;
   #server: Server | null = null;
   /** The forwarded IPs that its guest agent has seen, and those that its metadata lists. */
   #seen: readonly string[] = [];
@@ -95,6 +97,8 @@ export class InstancePower {
         () => this.#ended(running),
       );
       this.#running = running;
+      this.#disks?.release();
+      this.#disks = new PluggedDisks(this.#place, machine.disks);
       this.#events.booted();
     });
   }
@@ -106,6 +110,7 @@ export class InstancePower {
     return this.#next(async () => {
       await this.#running?.[how]();
       this.#running = null;
+      this.#disks?.release();
       this.#attached = false;
       await this.#router.detach(namespaceOf(this.#place, this.machine), interfaceOf(this.machine.id));
       await removeControlGroups(controlGroupOf(this.#place, this.machine.id));
@@ -126,6 +131,14 @@ export class InstancePower {
   async close(): Promise<void> {
     await this.switchOff("cut");
     this.#closeServer();
+  }
+
+  /** Tells it which disks are attached to it now. */
+  plug(disks: Machine["disks"]): void {
+    this.#next(async () => {
+      const devices = this.#running?.devices;
+      if (devices !== undefined) await this.#disks?.follow(disks, devices);
+    });
   }
 
   /** Tells it which load balancers' IPs lead to it. */

@@ -1,6 +1,6 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
-import { closeSync, mkdirSync, readFileSync } from "node:fs";
+import { closeSync, existsSync, mkdirSync, readFileSync } from "node:fs";
 import { createInterface } from "node:readline";
 import { setTimeout as pause } from "node:timers/promises";
 import type { Machine } from "../../driver.ts";
@@ -67,6 +67,12 @@ export class RunningInstance {
   /** Whether it has processes. */
   get alive(): boolean {
     return this.#process.exitCode === null && this.#process.signalCode === null && this.#process.pid !== undefined;
+  }
+
+  /** Where this machine finds the instance's `/dev`; undefined until the instance has a root of its own, and once it has ended. */
+  get devices(): string | undefined {
+    const roots = this.#children().map((pid) => `/proc/${pid}/root`);
+    return roots.filter((root) => existsSync(`${root}/run/lab/cloud.sock`)).map((root) => `${root}/dev`)[0];
   }
 
   /** Loss of power: every process ends at once. Resolves when the last one is gone. */
