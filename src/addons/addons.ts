@@ -1,6 +1,7 @@
 import type { ClusterSpec } from "../cluster/cluster-spec.ts";
 import type { AddOn } from "./addon.ts";
 import { cloudControllerManager } from "./cloud-controller-manager/cloud-controller-manager.ts";
+import { clusterAutoscaler } from "./cluster-autoscaler/cluster-autoscaler.ts";
 import { coredns } from "./coredns/coredns.ts";
 import { flannel } from "./flannel/flannel.ts";
 import { metricsServer } from "./metrics-server/metrics-server.ts";
@@ -14,6 +15,7 @@ const addOns = {
   workers,
   "cloud-controller-manager": cloudControllerManager,
   "persistent-disk": persistentDisk,
+  "cluster-autoscaler": clusterAutoscaler,
 } satisfies Record<string, AddOn>;
 
 /** The images of all add-ons, each as `NAME:TAG@DIGEST`. */

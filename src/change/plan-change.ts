@@ -9,6 +9,7 @@ import { sameTopology } from "../topology/equal.ts";
 import { changedAll, type Fleet, fleetWith, instanceNames, serving, voting } from "../topology/fleet.ts";
 import { isBegun } from "../topology/observe-begun.ts";
 import type { Topology } from "../topology/topology.ts";
+import { scalingWhatExists } from "../topology/workloads/autoscaling.ts";
 import { zoneLoss } from "../topology/zone-loss.ts";
 import { announce } from "./announce.ts";
 import { announceNewInstances } from "./announce-new-instances.ts";
@@ -63,7 +64,7 @@ export function planChange(
   let current = begun.step?.after ?? (observed !== null && isBegun(observed) ? null : observed);
   let known = health;
   while (current === null || !sameTopology(current, inherit(current, desired, known))) {
-    const target = current === null ? desired : inherit(current, desired, known);
+    const target = current === null ? scalingWhatExists(desired, null) : inherit(current, desired, known);
     const next = nextStep({ current, target, health: known, acceptOutage: request.acceptOutage ?? false });
     if (isRefusal(next)) {
       const { refused } = (begun.step && refusalToReplace(begun.step, health)) ?? next;
@@ -152,7 +153,7 @@ function inherit(current: Topology, desired: Topology, health: Health): Topology
   };
   // What lets nodes join stays as long as there are any.
   const keepsAdmission = current.pools !== undefined && desired.pools === undefined;
-  return changedAll(kept, (instance, fleet) => {
+  const inherited = changedAll(kept, (instance, fleet) => {
     const there = find(current, fleet, instance.name);
     const addOns = keepsAdmission && fleet.serves ? fleet.of(current)[0]?.addOns : instance.addOns;
     // An interrupted creation may have made the first instance of one fleet only.
@@ -169,6 +170,7 @@ function inherit(current: Topology, desired: Topology, health: Health): Topology
       ...(instance.etcdServers && { etcdServers: servers ?? known?.etcdServers ?? instance.etcdServers }),
     };
   });
+  return scalingWhatExists(inherited, current);
 }
 
 function finish(

@@ -3,7 +3,8 @@ import type { Gate } from "../plan/gate.ts";
 import { byName } from "../topology/fleet.ts";
 import { sorted } from "../topology/sorted.ts";
 import type { Pool, Topology } from "../topology/topology.ts";
-import { freeName, groupsOf, nameInFile, sizeOf } from "../topology/workloads/pools.ts";
+import { autoscaler } from "../topology/workloads/autoscaling.ts";
+import { freeName, groupsOf, nameInFile, sizeOf, sizePhrase, sizesOfGroups } from "../topology/workloads/pools.ts";
 import type { Proposal, Situation } from "./situation.ts";
 
 /**
@@ -19,23 +20,23 @@ export function changePools({ current, target }: Situation): Proposal | undefine
     return drain(current, first, target.draining ?? [], [], `Let pods run on the nodes of ${back.join(", ")} again`);
   const added = wanted.find((pool) => existing(pool) === undefined);
   if (added !== undefined) return step(current, "add-pool", added, creating(added, there), ready("after", [added]));
-  // Where pods may go. Nobody can wait for Spot VMs: there may be none for days.
-  const places = wanted.filter((pool) => existing(pool) !== undefined && pool.spot !== true);
   const changed = wanted.find((pool) => !isDeepStrictEqual(pool, existing(pool)));
   const before = changed && existing(changed);
   if (before) {
     // New nodes are ready before old ones go: those of another zone would go at once.
-    const grown = { ...changed, nodes: most(before.nodes, changed.nodes) };
+    const grown = withBoth(before, changed);
     const next = isDeepStrictEqual(grown, before) ? changed : grown;
     const gone = groupsOf(before).filter((group) => !groupsOf(next).includes(group));
-    const gates = [...gone.map(drained), ...ready("after", [changed])];
-    return emptying(current, before, gone, places) ?? step(current, "update-pool", next, resizing(before, next), gates);
+    // A higher minimum of a group that exists is for the autoscaler to reach.
+    const isOurs = ({ subject }: Gate) => !before.maxNodes || !groupsOf(before).includes(subject);
+    const gates = [...gone.map(drained), ...ready("after", [changed]).filter(isOurs)];
+    return emptying(current, before, gone, wanted) ?? step(current, "update-pool", next, resizing(before, next), gates);
   }
   const gone = there.find(({ name }) => !wanted.some((pool) => pool.name === name));
   if (gone === undefined) return undefined;
-  const title = `Delete pool ${gone.name} with its ${count(sizeOf(gone))}`;
+  const title = `Delete pool ${gone.name} with its ${sizePhrase(gone)}`;
   return (
-    emptying(current, gone, groupsOf(gone), places) ??
+    emptying(current, gone, groupsOf(gone), wanted) ??
     step(current, "delete-pool", gone, title, groupsOf(gone).map(drained))
   );
 }
@@ -79,7 +80,14 @@ function emptying(
   const there = pools.flatMap(groupsOf);
   const all = sorted([...draining.filter((group) => there.includes(group)), ...fresh]);
   const title = `Drain the nodes of ${fresh.join(", ")}, one after another`;
-  return drain(current, pool, all, ready("before", places), title);
+  return drain(current, pool, all, roomIn(places), title);
+}
+
+/** These pools can take pods. Nobody can wait for Spot VMs: there may be none for days. */
+function roomIn(pools: readonly Pool[]): readonly Gate[] {
+  const grows: Gate = { when: "before", check: "add-on-runs", subject: autoscaler };
+  const certain = pools.filter(({ spot }) => spot !== true);
+  return [...(pools.some(({ maxNodes }) => maxNodes) ? [grows] : []), ...ready("before", certain)];
 }
 
 /** Tells replicas which groups of nodes have to be without pods. */
@@ -96,11 +104,17 @@ function drain(
 }
 
 function ready(when: Gate["when"], pools: readonly Pool[]): readonly Gate[] {
-  return pools.flatMap(groupsOf).map((subject) => ({ when, check: "nodes-ready", subject }));
+  return pools.flatMap(sizesOfGroups).map(([subject]) => ({ when, check: "nodes-ready", subject }));
 }
 
 function drained(group: string): Gate {
   return { when: "before", check: "nodes-drained", subject: group };
+}
+
+/** The pool as it is wanted, with the nodes that it has besides. Other bounds take no nodes away. */
+function withBoth(was: Pool, is: Pool): Pool {
+  if (!is.maxNodes) return { ...is, nodes: most(was.nodes, is.nodes) };
+  return { ...is, nodes: { ...was.nodes, ...is.nodes }, maxNodes: { ...was.maxNodes, ...is.maxNodes } };
 }
 
 /** For each zone the larger number of nodes. */
@@ -116,20 +130,18 @@ function creating(pool: Pool, there: readonly Pool[]): string {
 }
 
 function resizing(before: Pool, after: Pool): string {
+  if (after.maxNodes) return `Let pool ${after.name} have ${sizePhrase(after)} in ${zones(after)}`;
   if (sizeOf(before) === sizeOf(after)) return `Change the zones of pool ${after.name} to ${zones(after)}`;
-  return `Resize pool ${after.name} from ${sizeOf(before)} to ${count(sizeOf(after))}`;
+  return `Resize pool ${after.name} from ${sizeOf(before)} to ${sizePhrase(after)}`;
 }
 
 function nodes(pool: Pool): string {
-  return `${count(sizeOf(pool))} (${pool.machineType}) in ${zones(pool)}`;
-}
-
-function count(size: number): string {
-  return `${size} ${size === 1 ? "node" : "nodes"}`;
+  const account = pool.serviceAccount ? `, with the service account ${pool.serviceAccount}` : "";
+  return `${sizePhrase(pool)} (${pool.machineType}) in ${zones(pool)}${account}`;
 }
 
 function zones(pool: Pool): string {
-  return Object.keys(pool.nodes).join(", ");
+  return sorted(Object.keys(pool.nodes)).join(", ");
 }
 
 /**
@@ -140,7 +152,8 @@ export function keptPools({ pools: there = [] }: Topology, wanted: readonly Pool
   return byName(
     wanted.map((pool) => {
       const same = there.find((each) => nameInFile(each) === pool.name && canTurnInto(each, pool));
-      return same === undefined ? { ...pool, name: freeName(pool.name, there) } : { ...same, nodes: pool.nodes };
+      if (same === undefined) return { ...pool, name: freeName(pool.name, there) };
+      return { ...same, nodes: pool.nodes, ...(pool.maxNodes && { maxNodes: pool.maxNodes }) };
     }),
   );
 }
@@ -159,10 +172,10 @@ export function keptDraining({ draining = [] }: Topology, pools: readonly Pool[]
 function canTurnInto(there: Pool, wanted: Pool): boolean {
   const moves = !isDeepStrictEqual(sorted(Object.keys(there.nodes)), sorted(Object.keys(wanted.nodes)));
   const thins = Object.entries(wanted.nodes).some(([zone, count]) => count > 0 && (there.nodes[zone] ?? 0) > count);
-  return isDeepStrictEqual(chosen(there), chosen(wanted)) && !(moves && thins);
+  return isDeepStrictEqual(chosen(there), chosen(wanted)) && !(moves && thins && !wanted.maxNodes);
 }
 
 /** What a file decides about a pool's nodes, and no node can become. */
-function chosen({ machineType, image, bootDisk, labels, taints, spot, autoRepair }: Pool) {
-  return { machineType, image, bootDisk, labels, taints, spot, autoRepair };
+function chosen({ machineType, image, bootDisk, labels, taints, spot, autoRepair, serviceAccount, maxNodes }: Pool) {
+  return { machineType, image, bootDisk, labels, taints, spot, autoRepair, serviceAccount, isFixed: !maxNodes };
 }

@@ -118,6 +118,9 @@ export const codes = {
   Q115: { severity: "warning", title: "Value that looks like a secret" },
   Q116: { severity: "warning", title: "Chart that is not ready" },
   Q117: { severity: "warning", title: "Add-on that waits for its grant" },
+  Q120: { severity: "error", title: "Pool without either size or autoscale" },
+  Q121: { severity: "error", title: "Bounds of an autoscaled pool" },
+  Q122: { severity: "error", title: "Service account that nodes cannot run as" },
 } as const satisfies Record<string, CodeEntry>;
 
 /** A code of the registry. */

@@ -49,6 +49,17 @@ const table = {
     },
     changesNodes: true,
   },
+  "cluster-autoscaler": {
+    isWanted: ({ workers }) => workers.some(({ autoscale }) => autoscale !== undefined),
+    account: "scaler",
+    role: "quorateAutoscaler",
+    rights: {
+      instanceGroupManagers: "get list update",
+      instanceTemplates: "get",
+      machineTypes: "get",
+      zoneOperations: "get",
+    },
+  },
 } satisfies Record<string, Grant>;
 
 /** An add-on that calls Google's APIs. Its service account in `kube-system` has the same name. */

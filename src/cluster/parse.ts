@@ -10,6 +10,7 @@ import { diagnose } from "./problem.ts";
 import { chartRules } from "./rules/charts.ts";
 import { diskTypeFits } from "./rules/disk-type.ts";
 import { metricsHaveNetwork, nodesHaveNetwork } from "./rules/pod-network.ts";
+import { poolRules } from "./rules/pools.ts";
 import { namesAreUnique, namesInSharedZones } from "./rules/replica-names.ts";
 import { inSection, type Rule } from "./rules/rule.ts";
 import { zonesInRegion } from "./rules/zones.ts";
@@ -23,6 +24,7 @@ const rules: readonly Rule[] = [
   namesInSharedZones,
   namesAreUnique,
   diskTypeFits,
+  ...poolRules,
   nodesHaveNetwork,
   metricsHaveNetwork,
   (file) => {

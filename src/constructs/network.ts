@@ -1,6 +1,7 @@
 import { addressDescription, gceName, logicalId } from "../topology/names.ts";
 import { everySubnetwork } from "../topology/outdated-parts.ts";
 import type { Topology } from "../topology/topology.ts";
+import { admitsWorkers } from "../topology/workloads/pools.ts";
 import {
   type ComputeAddress,
   type ComputeFirewall,
@@ -27,7 +28,8 @@ export class Network extends Construct {
     this.dependencies = [...firewall(this, topology, ownRanges), ...(nat ? [nat.nat] : [])];
   }
 
-  #nat({ settings, outdated = [] }: Topology): { address: ComputeAddress; nat: ComputeRouterNat } {
+  #nat(topology: Topology): { address: ComputeAddress; nat: ComputeRouterNat } {
+    const { settings, outdated = [] } = topology;
     const name = gceName.nat(settings.name);
     const { region, network } = settings;
     const address = identify(
@@ -55,6 +57,8 @@ export class Network extends Construct {
         router: router.name,
         natIpAllocateOption: "MANUAL_ONLY",
         natIps: [address.selfLink],
+        // Else all pods of a node share 64 connections to one destination.
+        ...(admitsWorkers(topology) && !outdated.includes("fewPorts") && { enableDynamicPortAllocation: true }),
         ...(outdated.includes("wideNat") ? { sourceSubnetworkIpRangesToNat: everySubnetwork } : own),
       }),
     );

@@ -2,6 +2,7 @@ import { printClusterMetadata } from "../topology/cluster-metadata.ts";
 import { gceName, logicalId, metadataKey } from "../topology/names.ts";
 import { lasting } from "../topology/settings.ts";
 import type { Pool, Topology } from "../topology/topology.ts";
+import { boundsNote } from "../topology/workloads/autoscaling.ts";
 import { admitsWorkers } from "../topology/workloads/pools.ts";
 import {
   ComputeInstanceGroupManager,
@@ -13,6 +14,7 @@ import {
   ServiceAccount,
 } from "./cdktf/cdktf.ts";
 import { identify } from "./cdktf/identify.ts";
+import { kubeEnv } from "./kube-env.ts";
 import { healthPort, nodeHealthCheck } from "./node-health.ts";
 import type { StartupScripts } from "./startup-scripts.ts";
 
@@ -31,7 +33,27 @@ export interface WorkersProps {
 export function addWorkers(scope: Construct, props: WorkersProps): void {
   if (!admitsWorkers(props.topology)) return;
   const admission = new Admission(scope, props);
-  for (const pool of props.topology.pools ?? []) new WorkerPool(scope, pool, admission, props);
+  const pools = (props.topology.pools ?? []).map((pool) => new WorkerPool(scope, pool, admission, props));
+  // One right for each account, and not for each pool: the first pool to go would take it from the others.
+  for (const id of new Set(pools.flatMap(({ account }) => account ?? []))) {
+    const templates = pools.filter(({ account }) => account === id).map(({ template }) => template);
+    identify(
+      logicalId.caCertificateReaderAs(id),
+      new SecretManagerSecretIamMember(admission, `reader-${id}`, {
+        secretId: admission.certificateId,
+        role: accessor,
+        member: `serviceAccount:${emailOf(id, props.topology)}`,
+        // No topology would explain a right that is there without a template. Nodes wait for it.
+        dependsOn: templates,
+      }),
+    );
+  }
+}
+
+const accessor = "roles/secretmanager.secretAccessor";
+
+function emailOf(id: string, { settings }: Topology): string {
+  return `${id}@${settings.project}.iam.gserviceaccount.com`;
 }
 
 /**
@@ -40,6 +62,7 @@ export function addWorkers(scope: Construct, props: WorkersProps): void {
  */
 class Admission extends Construct {
   readonly account: ServiceAccount;
+  readonly certificateId: string;
   /** The link of their health check. */
   readonly healthCheck: string | undefined;
   readonly dependencies: readonly ITerraformDependable[];
@@ -67,7 +90,7 @@ class Admission extends Construct {
       const member = `serviceAccount:${email}`;
       return identify(id, new SecretManagerSecretIamMember(this, id, { secretId: certificate.id, role, member }));
     };
-    const accessor = "roles/secretmanager.secretAccessor";
+    this.certificateId = certificate.id;
     grant(logicalId.caCertificateWriter, "roles/secretmanager.secretVersionAdder", replicas);
     grant(logicalId.caCertificateViewer, accessor, replicas);
     this.dependencies = [grant(logicalId.caCertificateReader, accessor, this.account)];
@@ -84,11 +107,17 @@ const spot = {
 
 /** Nodes that are all alike: their template, and for each zone a group that makes them and replaces those that are gone. */
 class WorkerPool extends Construct {
+  readonly template: ComputeInstanceTemplate;
+  /** The ID of its own service account, if it has one. */
+  readonly account: string | undefined;
+
   constructor(scope: Construct, pool: Pool, admission: Admission, props: WorkersProps) {
     super(scope, `pool-${pool.name}`);
     const { settings } = props.topology;
     const { name: cluster, network } = settings;
-    const template = identify(
+    this.account = pool.serviceAccount;
+    const email = this.account ? emailOf(this.account, props.topology) : admission.account.email;
+    this.template = identify(
       logicalId.pool(pool.name),
       new ComputeInstanceTemplate(this, "template", {
         name: gceName.pool(cluster, pool.name),
@@ -108,7 +137,7 @@ class WorkerPool extends Construct {
           },
         ],
         networkInterface: [{ network: network.name, subnetwork: network.subnetwork }],
-        serviceAccount: { email: admission.account.email, scopes: ["cloud-platform"] },
+        serviceAccount: { email, scopes: ["cloud-platform"] },
         ...(pool.spot ? { scheduling: spot } : {}),
         shieldedInstanceConfig: { enableSecureBoot: true, enableVtpm: true, enableIntegrityMonitoring: true },
         metadata: {
@@ -122,6 +151,8 @@ class WorkerPool extends Construct {
           ...(pool.labels && { [metadataKey.labels]: pool.labels.join() }),
           ...(pool.taints && { [metadataKey.taints]: pool.taints.join() }),
           ...(pool.autoRepair && { [metadataKey.healthPort]: String(healthPort) }),
+          ...(pool.maxNodes && { [metadataKey.kubeEnv]: kubeEnv(pool) }),
+          ...(this.account && { [metadataKey.serviceAccount]: this.account }),
           [metadataKey.kubernetesVersion]: pool.kubernetesVersion,
           [metadataKey.image]: pool.image,
           [metadataKey.startupScript]: props.scripts.reference(pool.startupScript),
@@ -137,11 +168,12 @@ class WorkerPool extends Construct {
         logicalId.poolIn(pool.name, zone),
         new ComputeInstanceGroupManager(this, zone, {
           name,
-          description: `Nodes of pool ${pool.name} of cluster ${cluster} in ${zone}`,
+          description: `Nodes of pool ${pool.name} of cluster ${cluster} in ${zone}${boundsNote(pool, zone)}`,
           zone,
           baseInstanceName: name,
           targetSize: count,
-          version: [{ instanceTemplate: template.selfLink }],
+          ...(pool.maxNodes && { lifecycle: { ignoreChanges: ["target_size"] } }),
+          version: [{ instanceTemplate: this.template.selfLink }],
           // Nobody restarts nodes for a new template but who drains them before. Without a surge, the provider sends 0 for both
           // limits, which GCE refuses.
           updatePolicy: { type: "OPPORTUNISTIC", minimalAction: "REPLACE", maxSurgeFixed: 1 },

@@ -45,5 +45,6 @@ export function provideAccount(spec: ClusterSpec, grantee: Grantee): readonly st
 
 /** The service accounts that nodes of pools run as. */
 function nodeAccounts({ name, project, workers }: ClusterSpec): readonly string[] {
-  return workers.length === 0 ? [] : [`${gceName.workers(name)}@${project}.iam.gserviceaccount.com`];
+  const ids = new Set(workers.map(({ serviceAccount }) => serviceAccount ?? gceName.workers(name)));
+  return [...ids].map((id) => `${id}@${project}.iam.gserviceaccount.com`);
 }

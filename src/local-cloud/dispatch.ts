@@ -110,7 +110,7 @@ export function changesSomething({ method, path }: Pick<Request, "method" | "pat
   return (
     method !== "GET" &&
     method !== "HEAD" &&
-    !/(?:\/listInstances|:getIamPolicy|:testIamPermissions|:getEffectiveOrgPolicy|\/operations\/[^/]+\/wait)$/.test(
+    !/(?:\/list(?:Managed)?Instances|:getIamPolicy|:testIamPermissions|:getEffectiveOrgPolicy|\/operations\/[^/]+\/wait)$/.test(
       path,
     )
   );

@@ -24,6 +24,8 @@ export const checks = [
   "nodes-ready",
   /** No pods that could be elsewhere are left on the nodes of such a group. */
   "nodes-drained",
+  /** The subject, which is an add-on that calls Google, has its grant and is ready. */
+  "add-on-runs",
   /** The subject, which is a Helm chart, is ready; or gone, where replicas are no longer told of it. */
   "chart-ready",
   /** A load balancer that is not Quorate's knows the subject: its health checks or clients arrive there. */

@@ -1,6 +1,7 @@
 import type { Check, Gate } from "../plan/gate.ts";
 import { allInstances, enrolled, serving } from "../topology/fleet.ts";
 import type { Instance, Topology } from "../topology/topology.ts";
+import { addOnRuns } from "./checks/add-on-runs.ts";
 import { addOnsReady } from "./checks/add-ons-ready.ts";
 import { apiReady } from "./checks/api-ready.ts";
 import { certificateNames } from "./checks/certificate-names.ts";
@@ -32,6 +33,7 @@ const judges = {
   "nodes-ready": nodesReady,
   "chart-ready": chartReady,
   "nodes-drained": nodesDrained,
+  "add-on-runs": addOnRuns,
   reached,
   drained,
 } satisfies Record<Check, Judge>;

@@ -12,14 +12,16 @@ import type { Snapshot } from "./watch.ts";
  * can install none, where gates would wait in vain.
  */
 export function missingAddOns({ steps }: ChangePlan, observed: Topology, snapshot: Snapshot): Diagnostic[] {
-  const { replicas } = steps.at(-1)?.after ?? observed;
+  const { replicas, pools = [] } = steps.at(-1)?.after ?? observed;
   const names = [...new Set(replicas.flatMap(addOnNames))];
   const reports = replicas.flatMap(({ name }) => snapshot.get(name) ?? []);
   const admits = names.includes(admission);
   const drains = steps.some(({ kind }) => kind === "drain-pool");
+  // Grants and the accounts of pools came with the same release.
+  const hasAccounts = names.some(isGrantee) || pools.some(({ serviceAccount }) => serviceAccount);
   const isOutdated = ({ addOns, nodes, draining, granted }: StatusReport) =>
     addOns === undefined ||
-    (names.some(isGrantee) && granted === undefined) ||
+    (hasAccounts && granted === undefined) ||
     (admits && nodes === undefined) ||
     (drains && draining === undefined);
   const outdated = reports.filter(isOutdated).map(({ name }) => name);

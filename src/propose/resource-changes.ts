@@ -38,6 +38,8 @@ export function configuredIn(json: TerraformJson): Configured {
 function attributesOf(block: Values): Values {
   const attributes: Record<string, unknown> = {};
   for (const key of Object.keys(block)) if (!metaArguments.has(key)) attributes[key] = block[key];
+  // No step resizes an autoscaled group. What the review does not show, the guard does not let through.
+  if (Object(block["lifecycle"]).ignore_changes?.includes("target_size")) delete attributes["target_size"];
   return attributes;
 }
 

@@ -64,6 +64,7 @@ export const logicalId = {
   /** The secret that is none: what nodes know the API servers by. */
   caCertificate: "ca_certificate",
   caCertificateReader: "ca_certificate_reader",
+  caCertificateReaderAs: (account: string) => `ca_certificate_reader_${account}`,
   /** The replicas' rights to write it, and to see whether they have. */
   caCertificateWriter: "ca_certificate_writer",
   caCertificateViewer: "ca_certificate_viewer",
@@ -160,6 +161,10 @@ export const metadataKey = {
   etcdServers: "quorate-etcd-servers",
   /** On a node of a pool: which one. */
   pool: "quorate-pool",
+  /** On a node of a pool that has a service account of its own: its ID. */
+  serviceAccount: "quorate-service-account",
+  /** In the template of an autoscaled pool: what the autoscaler knows of its nodes while there are none. */
+  kubeEnv: "kube-env",
   /** On a node of a pool: labels and taints of its Node, as the kubelet takes them. */
   labels: "quorate-node-labels",
   taints: "quorate-node-taints",

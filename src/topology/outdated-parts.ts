@@ -18,6 +18,10 @@ const signs = {
   /** There are pools, and no health check for their nodes. */
   uncheckedNodes: (view) =>
     view.ofType(resourceType.template).length > 0 && !view.has(resourceType.healthCheck, logicalId.workersHealth),
+  /** There are pools, and the NAT gives each node a fixed number of ports. */
+  fewPorts: (view) =>
+    view.ofType(resourceType.template).length > 0 &&
+    view.get(resourceType.routerNat, logicalId.nat)?.flag("enable_dynamic_port_allocation") === false,
 } satisfies Record<string, (view: View) => boolean>;
 
 /** A part of a cluster that is not as it is made today. */

@@ -44,8 +44,10 @@ export interface Instance {
 export interface Pool {
   /** As in the file; with a number where it has taken the place of an earlier one, such as `general-2` of `general`. */
   readonly name: string;
-  /** How many nodes each zone has, by the zone's name. */
+  /** How many nodes each zone has, by the zone's name. Of an autoscaled pool: at least. No topology knows its real size. */
   readonly nodes: Readonly<Record<string, number>>;
+  /** How many nodes the autoscaler gives each of these zones at most. Absent: the pool is not autoscaled. */
+  readonly maxNodes?: Readonly<Record<string, number>>;
   readonly kubernetesVersion: string;
   readonly machineType: string;
   /** Image family as `project/family`. */
@@ -61,6 +63,8 @@ export interface Pool {
   readonly spot?: true;
   /** Whether GCE makes a node again that says that it does not work, or says nothing. */
   readonly autoRepair?: true;
+  /** The ID of the user's service account that its nodes run as. Absent: the one that pools share. */
+  readonly serviceAccount?: string;
 }
 
 /**

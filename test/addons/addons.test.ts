@@ -1,12 +1,13 @@
 import { expect, test } from "@jest/globals";
 import { addOnImages, addOnManifests } from "../../src/addons/addons.ts";
 import type { ClusterSpec } from "../../src/cluster/cluster-spec.ts";
-import { specOf } from "../kit/cluster/cluster-fixture.ts";
+import { poolSpec, specOf } from "../kit/cluster/cluster-fixture.ts";
 
 const manifests = (network: ClusterSpec["addons"]["network"], kubernetesVersion = "1.36.3") => {
   const on = network !== "none";
   const addons = { network, metricsServer: on, cloudControllerManager: on, persistentDisk: on, charts: [] };
-  return addOnManifests(specOf("b", undefined, { kubernetesVersion, addons }));
+  const workers = on ? [poolSpec("general", { autoscale: { min: 0, max: 3 } })] : [];
+  return addOnManifests(specOf("b", undefined, { kubernetesVersion, addons, workers }));
 };
 
 test("nothing is told of where the file asks for no add-on", () => {

@@ -103,3 +103,25 @@ test("C2: where DNS knows no node, only Nodes of groups that were drained are de
   );
   expect(Object.keys(turns[1]?.left ?? {})).toEqual([c, other]);
 });
+
+test.each([
+  ["knows the replica", [], []],
+  ["knows nobody", ["prod-b in b"], [b]],
+])("C2: the Node of the very last instance, where DNS %s", async (_, unknown, left) => {
+  const turn = { gone: [`${b} in b`, ...unknown], groups: [] };
+  const turns = await play({ ...turn, at: 0, nodes: { [b]: { status: "NotReady", pods: [] } } }, { ...turn, at: 60 });
+  expect(Object.keys(turns[1]?.left ?? {})).toEqual(left);
+});
+
+test.each([
+  ["have nodes", { at: 60, waiting: ["hopeless"] }],
+  ["have waited for ten minutes", { at: 600, waiting: ["web-1"] }],
+])("C2: with the autoscaler, the next node is drained when the pods of the last one %s", async (_, last) => {
+  const groups = ["general-b", "general-c"];
+  const turns = await play(
+    { at: 0, nodes, groups, waiting: ["hopeless"] },
+    { at: 40, groups, waiting: ["web-1"] },
+    { groups, ...last },
+  );
+  expect(turns.map(({ left }) => left[c]?.includes("web-2"))).toEqual([true, true, false]);
+});

@@ -76,6 +76,7 @@ test.each(["init", "join"])(
         pool: "",
         node_labels: "",
         node_taints: "",
+        pool_accounts: [],
         health_port: 0,
       },
     });

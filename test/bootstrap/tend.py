@@ -6,7 +6,7 @@ import types
 from collections.abc import Callable
 from typing import Any
 
-from quorate.agent import pool_nodes
+from quorate.agent import autoscaling, pool_nodes
 from quorate.program import ProgramFailed
 
 _POOL, _DRAINING = "quorate.dev/pool", "quorate.dev/draining"
@@ -21,8 +21,12 @@ class Cluster:
         self.tell: Callable[[], Any] = lambda: None
         self.known: Any = None
         self.drains = 0
+        # Pods that were evicted, and have no other node yet.
+        self.waiting: list[str] = []
 
     def call(self, method: str, path: str, change: Any = None, **_: str):
+        if path.startswith("/api/v1/pods"):
+            return {"items": [{"metadata": {"uid": pod}} for pod in self.waiting]}
         if method == "GET":
             label = path.split("labelSelector=")[1].split("&")[0].replace("%2F", "/")
             found = {name: node for name, node in self.nodes.items() if label == _POOL or node.get("draining")}
@@ -41,6 +45,7 @@ class Cluster:
         self.drains += 1
         node = self.nodes[words[2]]
         assert words[:2] == ("kubectl", "drain") and node["draining"]
+        self.waiting += node["pods"]
         node["pods"] = [pod for pod in node["pods"] if pod in node.get("blocked", [])]
         if node["pods"]:
             said = "".join(f'error when evicting pods/"{pod}" -n "shop": global timeout reached: 45s\n' for pod in node["pods"])
@@ -51,7 +56,7 @@ class Cluster:
 def play(turns: list[dict[str, Any]]):
     cluster: Any = Cluster()
     lease: Any = types.SimpleNamespace()
-    settings: Any = types.SimpleNamespace(cluster="prod")
+    settings: Any = types.SimpleNamespace(cluster="prod", name="prod-b", zone="europe-west1-b")
     tender, answers = pool_nodes.PoolNodes(settings, lease, "admin.conf"), []
     cluster.tell = lambda: tender.draining
     setattr(pool_nodes, "answer", cluster.kubectl)
@@ -59,12 +64,13 @@ def play(turns: list[dict[str, Any]]):
     for turn in turns:
         cluster.nodes.update(turn.get("nodes", {}))
         lease.hold = lambda _, turn=turn: turn.get("holds", True)
-        pool_nodes.time = types.SimpleNamespace(monotonic=lambda turn=turn: turn["at"])
+        cluster.waiting = turn.get("waiting", cluster.waiting)
+        autoscaling.time = pool_nodes.time = types.SimpleNamespace(monotonic=lambda turn=turn: turn["at"])
         pool_nodes.peers.exists = lambda _, name, letter, turn=turn: f"{name} in {letter}" not in turn.get("gone", [])
         cluster.drains = 0
         tender.forget(cluster, turn["groups"])
         # Somebody may change the file meanwhile.
-        tender.tend(cluster, lambda turn=turn: turn.get("afterwards", turn["groups"]) if cluster.drains else turn["groups"])
+        tender.tend(cluster, lambda turn=turn: turn.get("afterwards", turn["groups"]) if cluster.drains else turn["groups"], "waiting" in turn)
         left = {name: [*node["pods"], *(["cordoned"] if node.get("draining") else [])] for name, node in cluster.nodes.items()}
         answers.append({"left": left, "reported": tender.draining, "meanwhile": cluster.known})
     return answers

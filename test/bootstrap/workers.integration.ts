@@ -49,3 +49,32 @@ test("C2: ready nodes are counted by their groups, cordoned ones too", async () 
   const program = `${imports}answer = lambda rows: count(rows, "prod")`;
   expect(await ask(program, [[rows]])).toEqual([{ "general-b": 1, "general-c": 1, "general-d": 0, "batch-b": 0 }]);
 });
+
+test("C2: the kubelet's plugin gives the node's token to Google's registries, and to no other", async () => {
+  const program = `import http.server, os, subprocess, tempfile, threading
+from quorate.kubeadm.image_credentials import install
+class Metadata(http.server.BaseHTTPRequestHandler):
+    def do_GET(self):
+        self.send_response(200)
+        self.end_headers()
+        self.wfile.write(b'{"access_token": "of-the-node"}')
+def answer():
+    server = http.server.HTTPServer(("127.0.0.1", 0), Metadata)
+    threading.Thread(target=server.serve_forever, daemon=True).start()
+    os.environ["QUORATE_METADATA_URL"] = f"http://127.0.0.1:{server.server_port}"
+    with tempfile.TemporaryDirectory() as folder:
+        install(folder)
+        [provider] = json.load(open(f"{folder}/config.json"))["providers"]
+        return provider, json.loads(subprocess.check_output([f"{folder}/{provider['name']}"], input=b"{}"))`;
+  const apiVersion = "credentialprovider.kubelet.k8s.io/v1";
+  const matchImages = ["gcr.io", "*.gcr.io", "*.pkg.dev"];
+  const auth = Object.fromEntries(
+    matchImages.map((each) => [each, { username: "oauth2accesstoken", password: "of-the-node" }]),
+  );
+  expect(await ask(program, [[]])).toEqual([
+    [
+      expect.objectContaining({ apiVersion, matchImages }),
+      { apiVersion, kind: "CredentialProviderResponse", cacheKeyType: "Global", auth },
+    ],
+  ]);
+});

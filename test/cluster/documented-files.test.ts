@@ -36,8 +36,10 @@ test("docs/cluster-file.md lists exactly the keys of the examples, of a chart, a
   const used = examples.flatMap((path) => keysOf(parse(readFileSync(path, "utf8"))));
   // Examples can be applied as they are, and nobody has tried a public chart yet.
   const charts = keysOf(parse(chartsPart({})));
+  // These need something of an administrator first.
+  const pools = keysOf({ spec: { workers: [{ autoscale: { min: 0, max: 1 }, serviceAccount: "" }] } });
   expect(new Set(listed)).toEqual(
-    new Set([...used, ...charts, "spec.terraform.backend.path", "spec.etcd.nodes.machineType"]),
+    new Set([...used, ...charts, ...pools, "spec.terraform.backend.path", "spec.etcd.nodes.machineType"]),
   );
 });
 

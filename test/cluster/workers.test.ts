@@ -32,6 +32,18 @@ test.each([
     ["Q100"],
   ],
   ["{ name: a, zones: [europe-west1-b], size: 1, labels: { a..b/x: y, a.-b/x: y } }", ["Q100", "Q100"]],
+  [
+    "{ name: a, zones: [europe-west1-b, europe-west1-c], autoscale: { min: 0, max: 2 }, serviceAccount: batch-nodes }",
+    [],
+  ],
+  ["{ name: a, zones: [europe-west1-b, europe-west1-c] }", ["Q120"]],
+  ["{ name: a, zones: [europe-west1-b, europe-west1-c], size: 2, autoscale: { min: 2, max: 2 } }", ["Q120"]],
+  ["{ name: a, zones: [europe-west1-b, europe-west1-c], autoscale: { min: 3, max: 2 } }", ["Q121"]],
+  ["{ name: a, zones: [europe-west1-b, europe-west1-c], autoscale: { min: 0, max: 1 } }", ["Q121"]],
+  ["{ name: a, zones: [europe-west1-b, europe-west1-c], autoscale: { min: -1, max: 1001 } }", ["Q098", "Q098"]],
+  ["{ name: a, zones: [europe-west1-b, europe-west1-c], size: 1, serviceAccount: prod-replicas }", ["Q122"]],
+  ["{ name: a, zones: [europe-west1-b, europe-west1-c], size: 1, serviceAccount: prod-scaler }", ["Q122"]],
+  ["{ name: a, zones: [europe-west1-b, europe-west1-c], size: 1, serviceAccount: nodes'||true }", ["Q122"]],
 ])("C2: %s", (pools, codes) => {
   const found = (network: string) =>
     parseClusterFile(validFileOver(`spec: { workers: [${pools}], addons: { network: ${network} } }`), "prod.yaml");

@@ -181,6 +181,15 @@ test("api-ready is the subject's own", () => {
   expect(asked("api-ready", "d", { d: null })).toMatch(/not reporting/);
 });
 
+test("C2: add-on-runs holds when one replica says that the add-on has its grant and is ready", () => {
+  const name = "cluster-autoscaler";
+  const off = { addOns: [name], granted: [] };
+  const known = (b: Partial<StatusReport>) => asked("add-on-runs", name, { b, c: off });
+  expect(known(off)).toContain("quorate doctor");
+  expect(known({ addOns: [], granted: [name] })).toBe(`${name} not ready yet`);
+  expect(known({ addOns: [name], granted: [name] })).toBeUndefined();
+});
+
 test("C2: nodes-drained holds when the replica that drains the group's nodes says that none has pods", () => {
   const draining = (nodes: number, ...pods: readonly string[]) => ({ draining: { "general-b": { nodes, pods } } });
   const known = (changes: Record<string, Partial<StatusReport>>) => asked("nodes-drained", "general-b", changes);

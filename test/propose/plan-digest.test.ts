@@ -19,7 +19,7 @@ const nodes = (keys: string, own = "") => {
 /** Nodes for workloads, with one of these keys as it is here. */
 const pool = (key: string) => {
   const usual = ["name: general", "zones: [europe-west1-b]", "size: 3"].filter(
-    (each) => !key.startsWith(each.slice(0, 4)),
+    (each) => !key.replace("autoscale", "size").startsWith(each.slice(0, 4)),
   );
   return `spec: { workers: [{ ${[...usual, key].join(", ")} }] }`;
 };
@@ -60,6 +60,9 @@ const keys: Readonly<Record<string, string>> = {
   "spec.workers.name": pool("name: other"),
   "spec.workers.zones": pool("zones: [europe-west1-c]"),
   "spec.workers.size": pool("size: 4"),
+  "spec.workers.autoscale.min": pool("autoscale: { min: 1, max: 3 }"),
+  "spec.workers.autoscale.max": pool("autoscale: { min: 1, max: 4 }"),
+  "spec.workers.serviceAccount": pool("serviceAccount: batch-nodes"),
   "spec.workers.machineType": pool("machineType: e2-standard-8"),
   "spec.workers.diskSizeGb": pool("diskSizeGb: 200"),
   "spec.workers.labels": pool("labels: { tier: web }"),

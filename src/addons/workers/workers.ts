@@ -1,3 +1,4 @@
+import type { ClusterSpec } from "../../cluster/cluster-spec.ts";
 import type { AddOn } from "../addon.ts";
 import { binding, rbac, role } from "../rights.ts";
 
@@ -12,8 +13,8 @@ const inSystem = { name, namespace: "kube-system" };
  */
 export const workers: AddOn = {
   isWanted: (spec) => spec.workers.length > 0,
-  manifests: () => [
-    binding({ name: `${name}:request-certificate` }, "system:node-bootstrapper", nodes),
+  manifests: (spec) => [
+    binding({ name: `${name}:request-certificate`, ...accountsOf(spec) }, "system:node-bootstrapper", nodes),
     // Not `nodeclient`, which would approve any node's name.
     binding(
       { name: `${name}:own-certificate` },
@@ -31,3 +32,9 @@ export const workers: AddOn = {
     binding(inSystem, name, nodes),
   ],
 };
+
+/** Tells replicas which pools have service accounts of their own. They read it in their metadata, never in the cluster. */
+function accountsOf({ workers }: ClusterSpec) {
+  const own = workers.flatMap(({ name, serviceAccount }) => (serviceAccount ? [[name, serviceAccount]] : [])).sort();
+  return own.length === 0 ? {} : { annotations: { "quorate.dev/accounts": JSON.stringify(Object.fromEntries(own)) } };
+}

@@ -60,6 +60,7 @@ function egressPart({ settings: was }: Topology, { settings: is }: Topology): st
 const inWords: Readonly<Record<string, string>> = {
   [`install ${admission}`]: "let nodes of pools join",
   [`remove ${admission}`]: "let no more nodes join",
+  [`update ${admission}`]: "update which nodes may join",
 };
 
 /** Each once, whoever is told of it. */
@@ -95,6 +96,7 @@ const outdatedNames = {
   logWriter: "rights",
   metricWriter: "rights",
   wideNat: "NAT",
+  fewPorts: "NAT",
   closedToNodes: "firewall",
   openToOthers: "firewall",
   uncheckedNodes: "health checks",

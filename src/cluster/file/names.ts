@@ -40,6 +40,14 @@ export const poolName: NameFormat = {
   remedy: "Write at most 20 lower-case letters and digits, a letter first, such as general",
 };
 
+export const accountId: NameFormat = {
+  code: "Q122",
+  pattern: /^[a-z][a-z0-9-]{4,}[a-z0-9]$/,
+  maxLength: 30,
+  what: "the ID of a service account",
+  remedy: "Write what comes before the @ in the address of a service account of this project, such as batch-nodes",
+};
+
 export const projectId: NameFormat = {
   code: "Q022",
   pattern: /^[a-z][a-z0-9-]{4,}[a-z0-9]$/,

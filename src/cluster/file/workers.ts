@@ -2,7 +2,7 @@ import * as z from "zod";
 import type { Problem } from "../problem.ts";
 import { quote } from "../quote.ts";
 import { machineType, named, text, whole } from "./fields.ts";
-import { poolName, zoneName } from "./names.ts";
+import { accountId, poolName, zoneName } from "./names.ts";
 import { labelProblem, taintPattern, taintProblem } from "./node-labels.ts";
 import type { Section, SectionRule } from "./section.ts";
 
@@ -23,6 +23,10 @@ function diskProblem(sizeGb: number): Problem | undefined {
   return { code: "Q028", message, remedy: `Choose a size from ${diskSize.min} to ${diskSize.max} GB` };
 }
 
+function nodeCount(title: string, description: string) {
+  return whole(sizeProblem, { title, description, minimum: 0, maximum: mostNodes });
+}
+
 const pool = z
   .strictObject({
     name: named(poolName, {
@@ -33,12 +37,14 @@ const pool = z
     zones: z
       .array(named(zoneName, { title: "Zone", description: "Zone of the region.", examples: ["europe-west1-b"] }))
       .meta({ title: "Zones", description: "Where its nodes are, spread evenly.", minItems: 1 }),
-    size: whole(sizeProblem, {
-      title: "Size",
-      description: "How many nodes it has in all zones together.",
-      minimum: 0,
-      maximum: mostNodes,
-    }),
+    size: nodeCount("Size", "How many nodes it has in all zones together. Write this or `autoscale`.").optional(),
+    autoscale: z
+      .strictObject({
+        min: nodeCount("Minimum", "How many nodes it has at least, in all zones together."),
+        max: nodeCount("Maximum", "How many nodes it gets at most, in all zones together."),
+      })
+      .meta({ title: "Autoscale", description: "Instead of `size`: the cluster autoscaler adds and removes nodes." })
+      .optional(),
     machineType: machineType("Machine type of its nodes.").default("e2-standard-4"),
     diskSizeGb: whole(diskProblem, {
       title: "Disk size",
@@ -73,6 +79,12 @@ const pool = z
       title: "Auto repair",
       description: "Compute Engine makes a node again whose kubelet or containerd has not answered for five minutes.",
     }),
+    serviceAccount: named(accountId, {
+      title: "Service account",
+      description:
+        "ID of your own service account in the project, as which its nodes run. Without it, pools share one.",
+      examples: ["batch-nodes"],
+    }).optional(),
   })
   .meta({ title: "Worker pool", description: "Nodes for workloads that are all alike." });
 

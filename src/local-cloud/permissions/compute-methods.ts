@@ -63,7 +63,9 @@ export const computeMethods = {
   "compute.httpHealthChecks.update": ["compute.httpHealthChecks.update"],
   "compute.images.get": [],
   "compute.images.getFromFamily": [],
+  "compute.instanceGroupManagers.createInstances": ["compute.instanceGroupManagers.update"],
   "compute.instanceGroupManagers.delete": ["compute.instanceGroupManagers.delete"],
+  "compute.instanceGroupManagers.deleteInstances": ["compute.instanceGroupManagers.update"],
   "compute.instanceGroupManagers.get": ["compute.instanceGroupManagers.get"],
   "compute.instanceGroupManagers.insert": [
     "compute.instanceGroupManagers.create",
@@ -72,6 +74,10 @@ export const computeMethods = {
     ...autoHealing,
   ],
   "compute.instanceGroupManagers.list": ["compute.instanceGroupManagers.list"],
+  "compute.instanceGroupManagers.listManagedInstances": [
+    "compute.instanceGroupManagers.get",
+    "compute.instanceGroupManagers.list",
+  ],
   "compute.instanceGroupManagers.patch": [
     "compute.instanceGroupManagers.update",
     "compute.instanceTemplates.useReadOnly",

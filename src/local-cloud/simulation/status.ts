@@ -1,5 +1,6 @@
 import { groupName } from "../../topology/names.ts";
 import type { StatusReport } from "../../topology/status-report.ts";
+import { autoscaler } from "../../topology/workloads/autoscaling.ts";
 import type { Machine } from "../driver.ts";
 import { type Alive, type Etcd, learners, type Member, voters } from "./etcd.ts";
 import { addOns, charts, drainedGroups, etcdServers, extraSans, poolOf } from "./machine-metadata.ts";
@@ -35,8 +36,8 @@ export function statusReport(
     dataBytes: member === undefined ? null : 20_480,
     extraSans: serves ? extraSans(machine) : [],
     etcdServers: serves ? (etcdServers(machine) ?? []) : [],
-    // A simulated cluster has no keys that Google could be given.
-    granted: [],
+    // A simulated cluster has no keys that Google could be given. Drains wait for the autoscaler, so it counts as on.
+    granted: addOns(machine).filter((name) => name === autoscaler),
     addOns: serves ? addOns(machine) : [],
     charts: serves ? Object.fromEntries(charts(machine).map((name) => [name, null])) : null,
     nodes: serves ? readyNodes(world, key) : null,

@@ -1,5 +1,6 @@
 import { endpointPicture } from "../../topology/endpoint/endpoint.ts";
 import type { Topology } from "../../topology/topology.ts";
+import { poolMarks } from "../pool-mark.ts";
 import type { Sign } from "../sign.ts";
 import {
   endpointPhrase,
@@ -43,6 +44,7 @@ function scene(
     ({ zone, replicas }) =>
       html`<div class="zone"><span class="quiet">${zone}</span>${replicas.map((each) => replicaBox(markReplaced(each, side, replaced)))}</div>`,
   );
+  const pools = poolMarks(topology, other, side).map(({ name, sign, nodes }) => box(name, sign, [nodes]));
   const { idle } = endpointPicture(topology);
   const absent = leftBehind(topology);
   const notes = [
@@ -50,14 +52,17 @@ function scene(
     ...(absent.length === 0 ? [] : [`${zoneNotes.leftBehind} ${absent.join(", ")}`]),
   ];
   return html`<figure><figcaption><span class="label">${label}</span>: endpoint → ${endpointPhrase(topology)}</figcaption>
-<div class="zones">${zones}</div>
+<div class="zones">${zones}</div>${pools}
 ${notes.map((note) => html`<div class="caution">${note}</div>`)}</figure>`;
 }
 
 function replicaBox(replica: ReplicaMark): Markup {
-  const { level, word } = fates[replica.sign] ?? { level: "", word: "" };
-  const words = [word, ...replicaRoles.map(([role, does]) => (replica[role] ? does : ""))].filter(
-    (each) => each !== "",
-  );
-  return html`<div class="replica ${level}">${replica.name}<span class="quiet">${words.join(" · ")}</span></div>`;
+  const roles = replicaRoles.map(([role, does]) => (replica[role] ? does : ""));
+  return box(replica.name, replica.sign, roles);
+}
+
+function box(name: string, sign: Sign, facts: readonly string[]): Markup {
+  const { level, word } = fates[sign] ?? { level: "", word: "" };
+  const words = [word, ...facts].filter((each) => each !== "");
+  return html`<div class="replica ${level}">${name}<span class="quiet">${words.join(" · ")}</span></div>`;
 }

@@ -69,7 +69,8 @@ const cluster = z
       .array(
         z.object({
           name: z.string(),
-          nodes: z.int().min(0).describe("How many nodes the file asks for."),
+          nodes: z.int().min(0).describe("How many nodes the file asks for. Of an autoscaled pool: at least."),
+          maxNodes: z.int().min(0).optional().describe("Only of an autoscaled pool: how many nodes it gets at most."),
           ready: z.int().min(0).nullable().describe("How many of them are ready. null if no replica says so."),
         }),
       )

@@ -3,6 +3,7 @@ import { clip, printable } from "../../cluster/printable.ts";
 import { endpointPicture } from "../../topology/endpoint/endpoint.ts";
 import { allInstances } from "../../topology/fleet.ts";
 import type { Topology } from "../../topology/topology.ts";
+import { poolMarks } from "../pool-mark.ts";
 import type { Sign } from "../sign.ts";
 import {
   leftBehind,
@@ -55,6 +56,7 @@ function shown(topology: Topology | null) {
         running,
       })),
       members: topology.members,
+      pools: poolMarks(topology, null, "after"),
       orphans: topology.orphans,
       endpoint: endpointPicture(topology),
     }
@@ -79,8 +81,8 @@ export function mermaidLines(
     }));
   return [
     "flowchart LR",
-    ...side("before", "Before", from, marked("before", zoneColumns(from, zones, to, "before"))),
-    ...side("after", "After", to, marked("after", zoneColumns(to, zones, from, "after"))),
+    ...side("before", "Before", from, to, marked("before", zoneColumns(from, zones, to, "before"))),
+    ...side("after", "After", to, from, marked("after", zoneColumns(to, zones, from, "after"))),
     "  before ==> after",
     ...CLASSES,
     ...(boxes.length === 0 ? [] : [`  class ${boxes.join(",")} zone`]),
@@ -100,7 +102,13 @@ export function mermaidLabel(...lines: readonly string[]): string {
   return `"${safe.join("<br/>")}"`;
 }
 
-function side(id: "before" | "after", title: string, topology: Topology | null, columns: readonly ZoneColumn[]) {
+function side(
+  id: "before" | "after",
+  title: string,
+  topology: Topology | null,
+  other: Topology | null,
+  columns: readonly ZoneColumn[],
+) {
   const open = `  subgraph ${id} [${mermaidLabel(title)}]`;
   if (topology === null) return [open, `    ${id}_none(${mermaidLabel("no cluster")})`, "  end"];
   const zones = columns
@@ -123,6 +131,10 @@ function side(id: "before" | "after", title: string, topology: Topology | null, 
       ]),
     ...(absent.length === 0 ? [] : [`    ${id}_left(${mermaidLabel("without an instance", ...absent)})`]),
     ...edges(id, topology, zones),
+    ...poolMarks(topology, other, id).flatMap(({ name, sign, nodes }, at) => [
+      `    ${box(`${id}_pool_${at}`, sign, name, nodes)}`,
+      `    ${id}_pool_${at} -.-> ${id}_ip`,
+    ]),
     "  end",
   ];
 }
@@ -136,8 +148,12 @@ function tellingRoles(replicas: readonly ReplicaMark[]): readonly Role[] {
 
 function node(id: string, replica: ReplicaMark, telling: readonly Role[]): string {
   const roles = telling.flatMap(([role, words]) => (replica[role] ? [words] : []));
-  const style = classOf(replica.sign);
-  return `${id}[${mermaidLabel(replica.name, ...roles)}]${style === undefined ? "" : `:::${style}`}`;
+  return box(id, replica.sign, replica.name, ...roles);
+}
+
+function box(id: string, sign: Sign, ...lines: readonly string[]): string {
+  const style = classOf(sign);
+  return `${id}[${mermaidLabel(...lines)}]${style === undefined ? "" : `:::${style}`}`;
 }
 
 /** Arrows lead to zones, not into them: there they would cross the zone's name. Links that are not seen keep zones in a row. */

@@ -36,6 +36,7 @@ const phrases = {
   "add-ons-ready": () => "the add-ons are ready",
   "nodes-ready": (names) => `the nodes of ${names} are ready`,
   "chart-ready": (names, one) => (one ? `chart ${names} is as the file asks` : `charts ${names} are as the file asks`),
+  "add-on-runs": (names) => `${names} has its rights and runs`,
   "nodes-drained": (names) => `no pods are left on the nodes of ${names}`,
   reached: (names) => `your load balancer reaches ${names}`,
   drained: (names) => `no more traffic reaches ${names}`,

@@ -1,10 +1,10 @@
 import type { Topology } from "../../topology/topology.ts";
-import { sizeOf } from "../../topology/workloads/pools.ts";
+import { groupsOf, sizeOf } from "../../topology/workloads/pools.ts";
 import type { Stake } from "./kind.ts";
 
 /** Nodes that go with what pods keep on them. Those of a group that only shrinks are Google's choice, so that nobody drains them. */
 export function lostNodes(from: Topology, to: Topology): readonly Stake[] {
-  const emptied = lost(from, to, (left) => left === 0);
+  const emptied = [...lost(from, to, (left) => left === 0), ...lostAutoscaled(from, to)];
   const picked = lost(from, to, (left) => left > 0);
   const stake = (nodes: readonly string[], what: string): Stake[] =>
     nodes.length === 0 ? [] : [{ kind: "nodes", text: `Deletes ${nodes.join(", ")} ${what}` }];
@@ -21,6 +21,7 @@ function lost(
   counts: (left: number) => boolean,
 ): readonly string[] {
   return had.flatMap((pool) => {
+    if (pool.maxNodes) return [];
     const nodes = has.find(({ name }) => name === pool.name)?.nodes ?? {};
     const gone = Object.entries(pool.nodes).reduce((sum, [zone, count]) => {
       const left = nodes[zone] ?? 0;
@@ -28,4 +29,11 @@ function lost(
     }, 0);
     return gone === 0 ? [] : [`${gone} of the ${sizeOf(pool)} nodes of pool ${pool.name}`];
   });
+}
+
+/** The groups that autoscaled pools lose. No plan knows how many nodes these have. */
+function lostAutoscaled({ pools: had = [] }: Topology, { pools: has = [] }: Topology): readonly string[] {
+  const left = has.flatMap(groupsOf);
+  const gone = had.flatMap((pool) => (pool.maxNodes ? groupsOf(pool) : [])).filter((group) => !left.includes(group));
+  return gone.length === 0 ? [] : [`all nodes of ${gone.join(", ")}`];
 }

@@ -53,6 +53,7 @@ export function clusterStatus(subject: Subject, { topology, health, reports, end
     pools: (topology.pools ?? []).map((pool) => ({
       name: pool.name,
       nodes: sizeOf(pool),
+      ...(pool.maxNodes && { maxNodes: sizeOf({ nodes: pool.maxNodes }) }),
       ready: readyNodes(groupsOf(pool), [...reports.values()]),
     })),
     addOns: [

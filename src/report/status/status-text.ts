@@ -118,7 +118,10 @@ function factLines(status: ClusterStatus, now: number, { width }: TerminalOption
     ["Versions", `Kubernetes ${kubernetesVersions.join(" and ")}, etcd ${etcdVersions.join(" and ")}`],
     ["Certificates", certificatePhrase(instances)],
     ["Data", dataPhrase(instances)],
-    ...pools.map(({ name, nodes, ready }) => ["Pool", `${name} ${ready ?? "?"} of ${nodes} nodes ready`] as const),
+    ...pools.map(({ name, nodes, maxNodes, ready }) => {
+      const size = maxNodes === undefined ? nodes : `${nodes} to ${maxNodes}`;
+      return ["Pool", `${name} ${ready ?? "?"} of ${size} nodes ready`] as const;
+    }),
     ...addOns.map(({ name, ready, reason }) => ["Add-on", `${name} ${readiness(ready, reason)}`] as const),
     ["Lock", lock === null ? "free" : lockPhrase(lock, now)],
   ];

@@ -3,6 +3,7 @@ import type { ReplicaHealth } from "../../plan/health.ts";
 import { endpointPicture } from "../../topology/endpoint/endpoint.ts";
 import type { Topology } from "../../topology/topology.ts";
 import { type Palette, paintSign, palette } from "../palette.ts";
+import { poolMarks } from "../pool-mark.ts";
 import {
   endpointPhrase,
   leftBehind,
@@ -59,9 +60,15 @@ export function renderTransition(from: Topology | null, to: Topology | null, opt
       ? [`${INDENT}${INDENT}${paint.dim("no cluster")}`]
       : sceneLines(topology, columns, options.width, paint)),
   ];
+  const pools = (marks: ReturnType<typeof poolMarks>) =>
+    marks.map(
+      ({ sign, name, nodes }) => `${INDENT}${INDENT}${paintSign(sign, paint)} ${printable(`${name}: ${nodes}`)}`,
+    );
   return block([
     ...scene("Before", from, zoneColumns(from, zones, to, "before")),
+    ...pools(poolMarks(from, to, "before")),
     ...scene("After", to, zoneColumns(to, zones, from, "after")),
+    ...pools(poolMarks(to, from, "after")),
     legend(paint),
   ]);
 }

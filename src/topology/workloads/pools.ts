@@ -2,19 +2,21 @@ import type { ClusterSpec } from "../../cluster/cluster-spec.ts";
 import { bootOf } from "../../cluster/file/boot.ts";
 import { byName } from "../fleet.ts";
 import { groupName, logicalId, metadataKey, resourceType } from "../names.ts";
-import { baseName, type View } from "../resource.ts";
+import { type Attributes, baseName, type View } from "../resource.ts";
 import { sorted } from "../sorted.ts";
 import type { StatusReport } from "../status-report.ts";
 import type { Pool, Topology } from "../topology.ts";
 import { addOnNames } from "./add-ons.ts";
+import { boundsOf } from "./autoscaling.ts";
 
 /** The pools that a cluster spec asks for. */
 export function desiredPools(spec: ClusterSpec, startupScript: string): readonly Pool[] {
   return byName(
     spec.workers.map(
-      ({ name, zones, size, machineType, diskSizeGb, labels, taints, spot, autoRepair }): Pool => ({
+      ({ name, zones, size = 0, autoscale, machineType, diskSizeGb, labels, taints, ...pool }): Pool => ({
         name,
-        nodes: spread(size, zones),
+        nodes: spread(autoscale?.min ?? size, zones),
+        ...(autoscale && { maxNodes: spread(autoscale.max, zones) }),
         kubernetesVersion: spec.kubernetesVersion,
         machineType,
         ...bootOf(spec.image, machineType, diskSizeGb),
@@ -23,8 +25,9 @@ export function desiredPools(spec: ClusterSpec, startupScript: string): readonly
           Object.entries(labels).map(([key, value]) => `${key}=${value}`),
           taints,
         ),
-        ...(spot ? { spot } : {}),
-        ...(autoRepair ? { autoRepair } : {}),
+        ...(pool.spot ? { spot: true } : {}),
+        ...(pool.autoRepair ? { autoRepair: true } : {}),
+        ...(pool.serviceAccount ? { serviceAccount: pool.serviceAccount } : {}),
       }),
     ),
   );
@@ -67,10 +70,14 @@ export function observePools(view: View): readonly Pool[] {
     const name = metadata.text(metadataKey.pool);
     const boot = template.block("disk");
     const own = groups.filter(([group]) => group.startsWith(`${id}_`));
+    const byZone = (count: (group: Attributes) => number) =>
+      Object.fromEntries(own.map(([, group]) => [baseName(group.text("zone")), count(group)]));
     const listed = (key: string) => metadata.text(key).split(",").filter(Boolean);
     return {
       name,
-      nodes: Object.fromEntries(own.map(([, group]) => [baseName(group.text("zone")), group.number("target_size")])),
+      ...(metadata.has(metadataKey.kubeEnv)
+        ? { nodes: byZone((group) => boundsOf(group).min), maxNodes: byZone((group) => boundsOf(group).max) }
+        : { nodes: byZone((group) => group.number("target_size")) }),
       kubernetesVersion: metadata.text(metadataKey.kubernetesVersion),
       machineType: baseName(template.text("machine_type")),
       image: metadata.text(metadataKey.image),
@@ -79,6 +86,9 @@ export function observePools(view: View): readonly Pool[] {
       ...registration(listed(metadataKey.labels), listed(metadataKey.taints)),
       ...(template.block("scheduling").text("provisioning_model") === "SPOT" ? { spot: true } : {}),
       ...(metadata.has(metadataKey.healthPort) ? { autoRepair: true } : {}),
+      ...(metadata.has(metadataKey.serviceAccount)
+        ? { serviceAccount: metadata.text(metadataKey.serviceAccount) }
+        : {}),
     };
   });
   return byName(pools);
@@ -101,12 +111,21 @@ export function sizeOf({ nodes }: Pick<Pool, "nodes">): number {
   return Object.values(nodes).reduce((sum, count) => sum + count, 0);
 }
 
+/** A pool's size as people say it: `1 node`, `0 to 9 nodes`. */
+export function sizePhrase(pool: Pick<Pool, "nodes" | "maxNodes">): string {
+  const size = sizeOf(pool);
+  if (pool.maxNodes) return `${size} to ${sizeOf({ nodes: pool.maxNodes })} nodes`;
+  return `${size} ${size === 1 ? "node" : "nodes"}`;
+}
+
 /** The groups of a pool that have nodes, by the names that people read, each with how many it has. */
 export function sizesOfGroups({ name, nodes }: Pick<Pool, "name" | "nodes">): readonly (readonly [string, number])[] {
   return Object.entries(nodes).flatMap(([zone, count]) => (count > 0 ? [[groupName(name, zone), count]] : []));
 }
 
-export function groupsOf(pool: Pick<Pool, "name" | "nodes">): readonly string[] {
+/** The groups of a pool that may have nodes: of an autoscaled one, all. */
+export function groupsOf(pool: Pick<Pool, "name" | "nodes" | "maxNodes">): readonly string[] {
+  if (pool.maxNodes) return Object.keys(pool.nodes).map((zone) => groupName(pool.name, zone));
   return sizesOfGroups(pool).map(([group]) => group);
 }
 

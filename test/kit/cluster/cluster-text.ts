@@ -37,8 +37,8 @@ export interface Wanted {
   /** Whether Services get load balancers, and claims persistent disks. */
   readonly cloudAddOns?: boolean;
   readonly charts?: readonly ChartSpec[];
-  /** Nodes for workloads: how many, by the pool's name. Each pool is in the zones of the replicas. */
-  readonly pools?: Readonly<Record<string, number>>;
+  /** Nodes for workloads: how many, or keys of the file, by the pool's name. Each pool is in the zones of the replicas. */
+  readonly pools?: Readonly<Record<string, number | object>>;
   /** Machine type of their nodes. */
   readonly nodesMachineType?: string;
   readonly backend?: "gcs" | "local";
@@ -75,7 +75,7 @@ export function clusterText(wanted: Wanted): string {
         Object.entries(wanted.pools).map(([pool, size]) => ({
           name: pool,
           zones: [...new Set(zones)].map((zone) => `${region}-${zone}`),
-          size,
+          ...(typeof size === "number" ? { size } : size),
           machineType: wanted.nodesMachineType,
         })),
       addons: (wanted.podNetwork ?? wanted.charts) && {

@@ -63,3 +63,33 @@ test("C2: what nodes join by is there before the first pool, and as long as one 
 test("C2: a pool that changes again while it is being replaced gets a third name", () => {
   expect(freeName("general", [{ name: "general" }, { name: "general-2" }])).toBe("general-3");
 });
+
+test("C2: the NAT of a cluster with pools hands out ports as they are needed, after one step where it is older", () => {
+  const cluster = (...names: readonly string[]) =>
+    desiredControlPlane(specOf("b", undefined, { workers: names.map((name) => poolSpec(name)) }));
+  const earlier = { ...cluster("general"), outdated: ["fewPorts" as const] };
+  expect(observe(applied(synth(settings, earlier)))).toEqual({ kind: "cluster", topology: earlier });
+  expect(planChange(earlier, cluster("general")).steps).toMatchObject([
+    { title: "Bring NAT up to this release of Quorate" },
+  ]);
+  expect(JSON.stringify(synth(settings, cluster()))).not.toContain("dynamic_port");
+});
+
+test("C2: another service account takes new nodes, and pools that share one share its right", () => {
+  const cluster = (serviceAccount: string) =>
+    desiredControlPlane(
+      specOf("b", undefined, { workers: ["a", "b"].map((name) => poolSpec(name, { serviceAccount })) }),
+    );
+  const topology = cluster("batch-nodes");
+  const resources = applied(synth(settings, topology));
+  expect(observe(resources)).toEqual({ kind: "cluster", topology });
+  expect(
+    resources
+      .filter((each) => JSON.stringify(each).includes("batch-nodes@"))
+      .map(({ name }) => name)
+      .sort(),
+  ).toEqual(["ca_certificate_reader_batch-nodes", "pool_a", "pool_b"]);
+  const [told, added] = planChange(topology, cluster("other-nodes")).steps;
+  expect(told?.title).toBe("Update which nodes may join");
+  expect(added?.title).toMatch(/^Create pool a-2 in place of a: .*, with the service account other-nodes$/);
+});

@@ -41,6 +41,8 @@ class Settings:
     # What its Node gets beside Quorate's own, as the kubelet takes them.
     node_labels: str = ""
     node_taints: str = ""
+    # Pools with service accounts of their own, each with its ID. These come with the add-ons: only kubeadm/workers.py fills them in.
+    pool_accounts: tuple[tuple[str, str], ...] = ()
     # Where it answers the health check of its pool; 0 where nobody asks.
     health_port: int = 0
 

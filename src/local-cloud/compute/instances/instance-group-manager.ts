@@ -24,6 +24,13 @@ export const managerBody = z.looseObject({
   autoHealingPolicies: z.array(autoHealing).max(1).default([]),
 });
 
+export const createInstancesBody = z.object({ instances: z.array(z.object({ name: resourceName })).min(1) });
+
+export const deleteInstancesBody = z.object({
+  instances: z.array(z.string()).min(1),
+  skipInstancesOnValidationError: z.boolean().default(false),
+});
+
 /** What makes the instances of one zone that a template describes, and makes those again that are gone. */
 export type InstanceGroupManager = Resource &
   Pick<z.output<typeof managerBody>, "baseInstanceName" | "targetSize"> & {

@@ -1,10 +1,15 @@
 import { createHash } from "node:crypto";
 import type * as z from "zod";
-import { invalid, notFound } from "../../cloud-error.ts";
+import { alreadyExists, invalid, notFound } from "../../cloud-error.ts";
 import type { Collection } from "../collection.ts";
 import { fingerprint, keyOf, link, parseBody, placeOf, type Resource, referenceKey } from "../resource.ts";
 import { identify, requested, type Write } from "../write.ts";
-import { type InstanceGroupManager, managerBody } from "./instance-group-manager.ts";
+import {
+  createInstancesBody,
+  deleteInstancesBody,
+  type InstanceGroupManager,
+  managerBody,
+} from "./instance-group-manager.ts";
 import { instances } from "./instances.ts";
 
 export const instanceGroupManagers: Collection<InstanceGroupManager> = {
@@ -63,8 +68,42 @@ export const instanceGroupManagers: Collection<InstanceGroupManager> = {
       for (const name of manager.names.slice(size)) drop(write, manager, name);
       return resized(manager, size);
     },
+    createInstances: ({ store }, manager, body) => {
+      const names = [...manager.names];
+      for (const { name } of parseBody(createInstancesBody, body).instances) {
+        const key = instanceKey(manager, name);
+        if (names.includes(name) || store.instances.get(key) !== undefined) throw alreadyExists(key);
+        names.push(name);
+      }
+      return { ...manager, names, targetSize: names.length };
+    },
+    deleteInstances: (write, manager, body) => {
+      const sent = parseBody(deleteInstancesBody, body);
+      const keys = sent.instances.map((each) => referenceKey("resource.instances", each, write.place.project));
+      const going = manager.names.filter((name) => keys.includes(instanceKey(manager, name)));
+      if (going.length < keys.length && !sent.skipInstancesOnValidationError)
+        throw invalid("resource.instances", sent.instances, "Each must be a member of the group.");
+      for (const name of going) drop(write, manager, name);
+      const names = manager.names.filter((name) => !going.includes(name));
+      return { ...manager, names, targetSize: names.length };
+    },
+  },
+  questions: {
+    listManagedInstances: (store, manager) => {
+      const managedInstances = manager.names.map((name) => {
+        const key = instanceKey(manager, name);
+        const { id, status } = store.instances.get(key) ?? {};
+        const state = { instanceStatus: status, currentAction: status === "RUNNING" ? "NONE" : "CREATING" };
+        return { name, id, instance: link(key), version: { instanceTemplate: link(manager.template) }, ...state };
+      });
+      return managedInstances.length === 0 ? {} : { managedInstances };
+    },
   },
 };
+
+function instanceKey(manager: InstanceGroupManager, name: string): string {
+  return keyOf(placeOf(manager.key), "instances", name);
+}
 
 type Sent = z.output<typeof managerBody>;
 
@@ -118,7 +157,7 @@ export function keepManaged(write: Write): void {
 }
 
 function drop(write: Write, manager: InstanceGroupManager, name: string): void {
-  const instance = write.store.instances.get(keyOf(placeOf(manager.key), "instances", name));
+  const instance = write.store.instances.get(instanceKey(manager, name));
   if (instance === undefined) return;
   instances.beforeDelete?.(write, instance);
   write.store.instances.delete(instance.key);

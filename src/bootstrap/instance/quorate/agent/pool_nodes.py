@@ -6,6 +6,7 @@ from collections.abc import Callable, Collection
 from typing import Any
 
 from quorate import peers, tls
+from quorate.agent.autoscaling import Pace
 from quorate.agent.lease import Lease
 from quorate.journal import say
 from quorate.program import ProgramFailed, answer
@@ -41,6 +42,7 @@ class PoolNodes:
         self._counted: tuple[dict[str, int] | None, float] = (None, 0)
         self._gone_since: dict[str, float] = {}
         self._drained: set[str] = set()
+        self._pace = Pace()
         # Pods that did not leave a node when that was tried last, by the node's name.
         self._stuck: dict[str, list[str]] = {}
         # For each group that this replica drains: how many nodes still have pods, and which of these do not go.
@@ -54,10 +56,10 @@ class PoolNodes:
             self._counted = (counts, time.monotonic() + _COUNT_EVERY)
         return counts
 
-    def tend(self, api: tls.Client, announced: Callable[[], Collection[str]]):
+    def tend(self, api: tls.Client, announced: Callable[[], Collection[str]], autoscaled: bool = False):
         """
-        Sees to it that nodes of the groups that are `announced` have no pods, one node after another, until others are. OSError,
-        ValueError, ProgramFailed.
+        Sees to it that nodes of the groups that are `announced` have no pods, one node after another, until others are. Where the
+        cluster is `autoscaled`, it leaves time for new nodes. OSError, ValueError, ProgramFailed.
         """
         groups = announced()
         if not self._lease.hold(api):
@@ -68,7 +70,7 @@ class PoolNodes:
         self._mark(api, {name for names in nodes.values() for name in names})
         self._tell(nodes)
         for name in [name for group in sorted(groups) for name in nodes[group] if name not in self._drained]:
-            if announced() != groups:
+            if announced() != groups or (autoscaled and not self._pace.allows_next(api)):
                 return
             self._stuck[name] = self._drain(api, name)
             self._tell(nodes)
@@ -118,8 +120,10 @@ class PoolNodes:
         nodes = [(name, status, group_of(name, self._settings.cluster)) for name, status in _table(api, _POOL)]
         silent = {name: group for name, status, group in nodes if group and status.startswith("NotReady")}
         gone = [name for name, group in silent.items() if not peers.exists(self._settings, name, group[-1])]
-        ready = ((name, group) for name, status, group in nodes if group and status.startswith("Ready"))
-        if gone and not any(peers.exists(self._settings, name, group[-1]) for name, group in ready):
+        ready = [(name, group[-1]) for name, status, group in nodes if group and status.startswith("Ready")]
+        # The autoscaler may have taken the last node.
+        witnesses = ready or [(self._settings.name, self._settings.zone[-1])]
+        if gone and not any(peers.exists(self._settings, name, letter) for name, letter in witnesses):
             gone = [name for name in gone if silent[name] in draining]
         self._gone_since = {name: self._gone_since.get(name, now) for name in gone}
         for name in gone:

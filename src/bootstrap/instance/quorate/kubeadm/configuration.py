@@ -5,6 +5,7 @@ from typing import Any
 
 from quorate.etcd.client import PORT
 from quorate.etcd.disk import DATA
+from quorate.kubeadm.image_credentials import KUBELET_FLAGS
 from quorate.settings import Settings
 from quorate.tls import PKI
 
@@ -199,5 +200,6 @@ def _registration(settings: Settings, labels: Sequence[str] = ()):
         "provider-id": f"gce://{settings.project}/{settings.zone}/{settings.name}",
         "node-labels": ",".join([*place, *labels]),
         **({"register-with-taints": settings.node_taints} if settings.node_taints else {}),
+        **(KUBELET_FLAGS if settings.pool else {}),
     }
     return {"name": settings.name, "criSocket": "unix:///run/containerd/containerd.sock", "kubeletExtraArgs": _arguments(arguments)}

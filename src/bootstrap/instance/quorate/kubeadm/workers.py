@@ -5,6 +5,7 @@ cluster's own exists that could be stolen or expire. It knows the API servers by
 
 import json
 import os
+from dataclasses import replace
 from typing import Any
 
 from quorate import tls
@@ -27,6 +28,11 @@ class Workers:
         self._settings = settings
         self._offered = False
 
+    def follow(self, add_ons: dict[str, list[Any]]):
+        """Lets those nodes join that these add-ons name. OSError, ValueError."""
+        self._settings = with_accounts(self._settings, add_ons.get(ADD_ON, []))
+        self.admit(ADD_ON in add_ons)
+
     def admit(self, wanted: bool):
         """Lets nodes join from now on, or no longer. OSError, ValueError."""
         text = read_existing(_AUTHENTICATION)
@@ -40,6 +46,12 @@ class Workers:
             secrets = Secrets(self._settings.project, self._settings.cluster)
             secrets.offer(CA_CERTIFICATE, read_existing(f"{tls.PKI}/ca.crt"))
             self._offered = True
+
+
+def with_accounts(settings: Settings, manifests: list[Any]):
+    """The settings with the service accounts of pools, as the manifests of the add-on name them. ValueError."""
+    notes = [each["metadata"].get("annotations", {}).get("quorate.dev/accounts", "{}") for each in manifests]
+    return replace(settings, pool_accounts=tuple(pair for note in notes for pair in json.loads(note).items()))
 
 
 def audience(settings: Settings):
@@ -59,13 +71,18 @@ def authentication(text: str, settings: Settings | None):
 
 def _google(settings: Settings):
     """
-    Of Google's tokens, only those of instances that run as the pools' account, in this project, region and cluster. The name is
+    Of Google's tokens, only those of instances that run as their pool's account, in this project, region and cluster. The name is
     what the token says, so that a node gets a certificate for itself and for no other.
     """
     instance = "claims.google.compute_engine"
-    account = f"{settings.cluster}-workers@{settings.project}.iam.gserviceaccount.com"
+    domain = f"{settings.project}.iam.gserviceaccount.com"
+    account = f"'{settings.cluster}-workers@{domain}'"
+    # The name of a pool has no hyphen.
+    own = [f"{instance}.instance_name.startsWith('{settings.cluster}-{pool}-') ? '{name}@{domain}'" for pool, name in settings.pool_accounts]
+    if own:
+        account = f"({' : '.join([*own, account])})"
     rules = {
-        f"claims.email == '{account}' && claims.email_verified": "not of the account of this cluster's nodes",
+        f"claims.email == {account} && claims.email_verified": "not of the account of this cluster's nodes",
         f"{instance}.project_id == '{settings.project}'": "of another project",
         f"{instance}.zone.startsWith('{settings.region}-')": "of another region",
         # Whoever may make other instances with this account must not become a replica.

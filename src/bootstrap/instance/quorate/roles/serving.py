@@ -6,6 +6,7 @@ from dataclasses import replace
 
 from quorate import packages, tls
 from quorate.agent.add_ons import AddOns
+from quorate.agent.autoscaling import AUTOSCALER, name_instances
 from quorate.agent.charts import Charts
 from quorate.agent.grants import Grants
 from quorate.agent.helm import Helm
@@ -27,6 +28,7 @@ from quorate.settings import Settings, current_settings
 # In seconds.
 _NODES_EVERY = 20
 _POOLS_EVERY = 20
+_PROVIDER_IDS_EVERY = 120
 _SETTINGS_EVERY = 60
 _NAMES_EVERY = 60
 _KUBELETS_EVERY = 10
@@ -76,7 +78,7 @@ class ServingLoop(Loop):
         return names if known == told else ()
 
     def _keep(self, told: str):
-        self._try("workers", lambda: self._workers.admit(ADD_ON in json.loads(told or "{}")))
+        self._try("workers", lambda: self._workers.follow(json.loads(told or "{}")))
         names = self._try("add-ons", lambda: self._keep_allowed(tls.api_client(ADMIN), told))
         self._there = (names or (), told)
 
@@ -119,7 +121,10 @@ class ServingLoop(Loop):
 
     def _tend(self):
         self._try("nodes that are gone", lambda: self._pool_nodes.forget(tls.api_client(ADMIN), self._announced.draining))
-        self._try("drains", lambda: self._pool_nodes.tend(tls.api_client(ADMIN), lambda: self._announced.draining))
+        autoscaled = AUTOSCALER in json.loads(self._add_ons or "{}")
+        if autoscaled and self._is_due("provider IDs", _PROVIDER_IDS_EVERY):
+            self._try("provider IDs", lambda: name_instances(tls.api_client(ADMIN), self._settings))
+        self._try("drains", lambda: self._pool_nodes.tend(tls.api_client(ADMIN), lambda: self._announced.draining, autoscaled))
 
     def _approve_kubelets(self, ready: bool):
         """Lets kubelets have the certificates that they ask for. Nothing waits for that."""

@@ -9,7 +9,7 @@ import time
 from quorate import metadata, packages
 from quorate.agent.node_health import HealthServer, ailment, guard_probes
 from quorate.journal import Wait, say
-from quorate.kubeadm import kubelet
+from quorate.kubeadm import image_credentials, kubelet
 from quorate.kubeadm.commands import Kubeadm
 from quorate.kubeadm.workers import CA_CERTIFICATE, audience
 from quorate.metadata_guard import guard_metadata
@@ -28,6 +28,7 @@ def boot(settings: Settings):
     joined = os.path.exists(kubelet.CONFIG)
     if not joined:
         packages.install(settings.kubernetes_version)
+        image_credentials.install()
     guard_metadata()
     let_the_kubelet_start()
     if joined:

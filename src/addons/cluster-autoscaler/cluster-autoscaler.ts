@@ -1,0 +1,74 @@
+import { type Minor, minorOf } from "../../cluster/file/versions.ts";
+import { grants } from "../../cluster/grants.ts";
+import { groupArguments, autoscaler as name } from "../../topology/workloads/autoscaling.ts";
+import { desiredPools } from "../../topology/workloads/pools.ts";
+import type { AddOn } from "../addon.ts";
+import { anyZone, googleAccess } from "../google-access.ts";
+import { asNobody, onReplicas } from "../on-replicas.ts";
+import { binding, may, mayLead, role } from "../rights.ts";
+
+const repository = `registry.k8s.io/autoscaling/${name}`;
+const images = {
+  34: `${repository}:v1.34.5@sha256:5c3a56440ffc76eac79e7d7e840153c1fbe7b6e02d415e76a45ba2e0ef99a266`,
+  35: `${repository}:v1.35.2@sha256:aac369dc283927a623deb1af54696efcc722ae79255aa07788422e495bab887d`,
+  36: `${repository}:v1.36.1@sha256:461388d03eb5b55db58941ee7a81d9a619dd15302b01cbab9f5a9946715994b4`,
+} satisfies Record<Minor, string>;
+const metadata = { name, namespace: "kube-system" };
+const account = { kind: "ServiceAccount", ...metadata };
+const probe = { httpGet: { path: "/health-check", port: 8085 }, timeoutSeconds: 5 };
+const read = "get list watch";
+
+const rights = [
+  role(
+    { name },
+    // It has a scheduler inside, and reads all that one reads.
+    may(read, "", "namespaces nodes persistentvolumeclaims persistentvolumes pods replicationcontrollers services"),
+    may(read, "apps", "daemonsets replicasets statefulsets"),
+    may(read, "batch", "jobs"),
+    may(read, "policy", "poddisruptionbudgets"),
+    may(read, "resource.k8s.io", "deviceclasses resourceclaims resourceslices"),
+    may(read, "storage.k8s.io", "csidrivers csinodes csistoragecapacities storageclasses volumeattachments"),
+    may("update", "", "nodes"),
+    may("create", "", "pods/eviction"),
+    may("create patch", "", "events"),
+  ),
+  binding({ name }, name, account),
+  role(metadata, ...mayLead(name), may("create list watch", "", "configmaps"), {
+    ...may("delete get update", "", "configmaps"),
+    resourceNames: [`${name}-status`],
+  }),
+  binding(metadata, name, account),
+];
+
+/** Adds nodes for pods that have none, and removes those that nobody needs (C2). Its pods elect a leader (A10). */
+export const clusterAutoscaler: AddOn = {
+  images: Object.values(images),
+  isWanted: grants[name].isWanted,
+  manifests: (spec) => {
+    // No `token-url`: unlike Google's other controllers, it would take `nil` for an address.
+    const google = googleAccess(spec, name, { "local-zone": anyZone(spec) });
+    const container = {
+      name,
+      image: images[minorOf(spec.kubernetesVersion)],
+      command: [
+        `/${name}`,
+        "--cloud-provider=gce",
+        `--cloud-config=${google.cloudConfig}`,
+        "--balance-similar-node-groups",
+        "--enforce-node-group-min-size",
+      ],
+      // Nothing but groups: a plan puts others here as they come and go (`scalingWhatExists`).
+      args: groupArguments(spec, desiredPools(spec, "")),
+      readinessProbe: { ...probe, periodSeconds: 5 },
+      livenessProbe: { ...probe, failureThreshold: 10 },
+      resources: { requests: { cpu: "20m", memory: "128Mi" }, limits: { memory: "1Gi" } },
+      securityContext: asNobody,
+      ...google.container,
+    };
+    return [
+      ...google.manifests,
+      ...rights,
+      onReplicas(metadata, { "app.kubernetes.io/name": name }, { ...google.pod, containers: [container] }),
+    ];
+  },
+};

@@ -1,0 +1,123 @@
+import { execFileSync } from "node:child_process";
+import { generateKeyPairSync, sign } from "node:crypto";
+import { once } from "node:events";
+import { readFileSync, writeFileSync } from "node:fs";
+import { createServer, type Server } from "node:https";
+import { join } from "node:path";
+import { afterAll, beforeAll, expect, test } from "@jest/globals";
+import { ensureKubernetes } from "../../scripts/kubernetes/programs.ts";
+import { addOnManifests } from "../../src/addons/addons.ts";
+import { instanceFile } from "../../src/bootstrap/instance-files.ts";
+import { type ApiServer, startApiServer, until } from "../bootstrap/charts/api-server.ts";
+import { poolSpec, specOf } from "../kit/cluster/cluster-fixture.ts";
+import { instanceSettings } from "../kit/instance-settings.ts";
+import { ask } from "../kit/python.ts";
+
+const workers = [
+  poolSpec("general", { autoscale: { min: 0, max: 3 } }),
+  ...["batch", "web"].map((name) => poolSpec(name, { serviceAccount: `${name}-nodes` })),
+];
+const addOns = JSON.parse(addOnManifests(specOf("b", undefined, { workers })) ?? "");
+const settings = `from quorate.settings import Settings\nsettings = Settings(**${JSON.stringify(instanceSettings)})`;
+const issuer = "https://accounts.google.com";
+const keys = generateKeyPairSync("rsa", { modulusLength: 2048 });
+let api: ApiServer;
+let google: Server;
+let programs: string;
+
+/** Plays Google's keys, and answers the argument by which an API server trusts them as a replica's does. */
+async function trustGoogle(folder: string, host: string): Promise<string[]> {
+  const read = (name: string) => readFileSync(join(folder, name), "utf8");
+  const url = `https://${host}:8443`;
+  const known = JSON.stringify({ issuer, jwks_uri: url, keys: [keys.publicKey.export({ format: "jwk" })] });
+  google = createServer({ cert: read("server.crt"), key: read("server.key") }, (_, response) => response.end(known));
+  await once(google.listen(8443, host), "listening");
+  const program = `${settings}
+from quorate.kubeadm.workers import authentication, with_accounts
+answer = lambda text, manifests: authentication(text, with_accounts(settings, manifests))`;
+  const config = JSON.parse(
+    String(await ask(program, [[instanceFile("authentication.yaml"), addOns.workers]])).replace(/^#.*\n/gm, ""),
+  );
+  Object.assign(config.jwt[0].issuer, { discoveryURL: url, certificateAuthority: read("ca.crt") });
+  writeFileSync(join(folder, "authentication.json"), JSON.stringify(config));
+  return ["--authentication-config=authentication.json"];
+}
+
+async function joins(account: string, name: string): Promise<boolean> {
+  const claims = {
+    iss: issuer,
+    aud: "quorate/acme-prod/prod",
+    exp: Math.floor(Date.now() / 1000) + 3600,
+    email: `${account}@acme-prod.iam.gserviceaccount.com`,
+    email_verified: true,
+    google: { compute_engine: { project_id: "acme-prod", zone: "europe-west1-b", instance_name: name } },
+  };
+  const signed = [{ alg: "RS256" }, claims]
+    .map((part) => Buffer.from(JSON.stringify(part)).toString("base64url"))
+    .join(".");
+  const token = `${signed}.${sign("sha256", Buffer.from(signed), keys.privateKey).toString("base64url")}`;
+  const { status } = await api.call("POST", "/apis/authentication.k8s.io/v1/tokenreviews", { spec: { token } });
+  return status.user?.username === `system:node:${name}`;
+}
+
+/** What an expression says with the agent's module `autoscaling`, where DNS knows one worker. */
+async function onReplica(expression: string): Promise<unknown> {
+  const program = `${settings}
+from quorate import peers, tls
+from quorate.agent import autoscaling
+autoscaling.say = lambda _: None
+peers._look_up = lambda host: "10.0.0.9" if host.startswith("old.europe-west1-c.") else None
+def answer(url, keys):
+    api, pace = tls.Client(url, f"{keys}/ca.crt", f"{keys}/server.crt", f"{keys}/server.key"), autoscaling.Pace()
+    def after_pod(node):
+        spec = {"nodeName": node, "containers": [{"name": "a", "image": "a"}]}
+        api.call("POST", "/api/v1/namespaces/kube-system/pods", {"metadata": {"generateName": "a"}, "spec": spec})
+        return pace.allows_next(api)
+    return ${expression}`;
+  return Object(await ask(program, [[api.url, api.folder]]))[0];
+}
+
+beforeAll(async () => {
+  programs = await ensureKubernetes({ log: (line) => void process.stderr.write(`${line}\n`) });
+  api = await startApiServer(programs, trustGoogle);
+  await until(() => joins("prod-workers", "prod-general-b-aaaa"));
+}, 1_800_000);
+afterAll(async () => {
+  await api.close();
+  google.close();
+});
+
+test.each([
+  ["batch-nodes", "prod-batch-b-x7k2", true],
+  ["web-nodes", "prod-web-2-b-x7k2", true],
+  ["prod-workers", "prod-batchy-b-x7k2", true],
+  ["batch-nodes", "prod-batchy-b-x7k2", false],
+  ["batch-nodes", "prod-web-b-x7k2", false],
+  ["batch-nodes", "prod-batch-b", false],
+  ["prod-workers", "prod-batch-b-x7k2", false],
+])("C2: an account joins only under the names of its pools: %s as %s: %s", async (account, name, expected) => {
+  expect(await joins(account, name)).toBe(expected);
+});
+
+test("C2: a real API server takes the autoscaler's objects", () => {
+  const input = JSON.stringify({ apiVersion: "v1", kind: "List", items: addOns["cluster-autoscaler"] });
+  const words = ["apply", "--server-side", "--kubeconfig=kubeconfig", "--cache-dir=cache", "--filename=-"];
+  expect(String(execFileSync(join(programs, "kubectl"), words, { cwd: api.folder, input }))).toContain("daemonset");
+});
+
+test("C2: Nodes of earlier releases get the provider IDs of their instances", async () => {
+  for (const name of ["old", "prod-b", "stranger"]) await api.call("POST", "/api/v1/nodes", { metadata: { name } });
+  await until(async () => (await api.call("GET", "/api/v1/nodes?resourceVersion=0")).items.length === 3);
+  await onReplica("autoscaling.name_instances(api, settings)");
+  const { items } = await api.call("GET", "/api/v1/nodes");
+  expect(items.map(({ spec }: { spec: { providerID?: string } }) => spec.providerID)).toEqual([
+    "gce://acme-prod/europe-west1-c/old",
+    "gce://acme-prod/europe-west1-b/prod-b",
+    undefined,
+  ]);
+});
+
+test("C2: only a new pod without a node holds up the next drain", async () => {
+  await api.call("POST", "/api/v1/namespaces/kube-system/serviceaccounts", { metadata: { name: "default" } });
+  expect(await onReplica('[after_pod(node) for node in ("", "old", "")]')).toEqual([true, true, false]);
+});
