@@ -23,8 +23,8 @@ import { curl, fields, untilReady, webServer } from "./reach.ts";
     const file = await lab.bench.write({
       zones: "b",
       podNetwork: "flannel",
-      pools: { general: 2 },
-      poolZones: "bc",
+      pools: { general: { size: 2, zones: [`${region}-b`, `${region}-c`] } },
+      
       cloudAddOns: true,
     });
     applied = await lab.quorate("apply", file);
