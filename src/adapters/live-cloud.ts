@@ -2,6 +2,7 @@ import type { GoogleClient } from "../google/client.ts";
 import type { Endpoints } from "../google/endpoints.ts";
 import { exists } from "../google/exists.ts";
 import { Instances } from "../google/instances.ts";
+import { listAll } from "../google/list.ts";
 import { zonesOf } from "../google/zones.ts";
 import { locate } from "../topology/resource-types.ts";
 import { statusAttribute } from "../topology/status-report.ts";
@@ -19,6 +20,7 @@ export function liveCloud(project: string, client: GoogleClient, endpoints: Endp
       const location = locate(project, planned);
       return location && (await exists(client, endpoints, location)) ? location.importId : undefined;
     },
+    list: (path) => listAll(client, `${endpoints.compute}projects/${project}/${path}`),
     zones: (region) => zonesOf(client, endpoints, { project, region }),
   };
 }

@@ -1,8 +1,8 @@
-import type { Diagnostic } from "../cluster/diagnostic.ts";
+import { type Diagnostic, hasErrors } from "../cluster/diagnostic.ts";
 import { quorum, tolerance } from "../cluster/quorum.ts";
 import type { Health } from "../plan/health.ts";
 import { isRefusal } from "../plan/refusal.ts";
-import { type ChangeRequest, deletesCluster, toReplace } from "../plan/request.ts";
+import { type ChangeRequest, type Clearance, deletesCluster, toReplace } from "../plan/request.ts";
 import type { ResourceChange } from "../plan/resource-change.ts";
 import { type ChangePlan, type EtcdState, type Step, traits, type Verdict } from "../plan/step.ts";
 import { sameTopology } from "../topology/equal.ts";
@@ -35,7 +35,7 @@ const mostSteps = 200;
  * The ordered steps from the observed topology (null: no cluster) to the desired one. Pure: the same arguments give the
  * same plan. Planning again from any topology that a step begins or ends with, or that a torn step leaves, arrives at
  * the same end (R11). A change that would break a safety rule gives errors and no steps.
- * `drift` is set back before all else.
+ * `drift` is set back before all else. `clearance` counts only for a deletion.
  */
 export function planChange(
   observed: Topology | null,
@@ -43,13 +43,15 @@ export function planChange(
   request: ChangeRequest = { kind: "none" },
   health: Health = null,
   drift: readonly ResourceChange[] = [],
+  clearance: Clearance = { volumes: [], diagnostics: [] },
 ): ChangePlan {
   const cluster = desired.settings.name;
   const first: Seen[] =
     observed === null || drift.length === 0 ? [] : [{ ...revertDrift(observed, deletesCluster(request)), health }];
   if (deletesCluster(request)) {
-    const deletion = deleteCluster(observed, cluster).map((proposal) => ({ ...proposal, health }));
-    return finish(cluster, [...first, ...deletion], null, []);
+    if (hasErrors(clearance.diagnostics)) return refusedPlan(cluster, observed, clearance.diagnostics);
+    const deletion = deleteCluster(observed, cluster, clearance).map((proposal) => ({ ...proposal, health }));
+    return finish(cluster, [...first, ...deletion], null, clearance.diagnostics);
   }
   if (observed !== null) {
     const errors = preflight(observed, desired);

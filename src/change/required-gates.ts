@@ -4,6 +4,7 @@ import type { Health } from "../plan/health.ts";
 import { enrolled, type Fleet, fleetsOf, fleetWith } from "../topology/fleet.ts";
 import { hasInternalAddress } from "../topology/settings.ts";
 import type { Topology } from "../topology/topology.ts";
+import { addOnNames, noBalancers } from "../topology/workloads/add-ons.ts";
 import { endpointSteps } from "./endpoint/endpoint-steps.ts";
 import {
   find,
@@ -146,11 +147,13 @@ function renamed({ before, after, health, fleet }: Change): readonly string[] {
   return added && fleet.serves ? healthyServers({ current: before, health }, enrolled(before, fleet)) : [];
 }
 
-/** Who keeps other add-ons in the cluster from now on. */
+/** Who keeps other add-ons in the cluster from now on. A deletion does not wait for add-ons: some may be broken. */
 function equipped({ before, after, health, fleet }: Change): readonly string[] {
   const isTold = (name: string) => {
     const [was, is] = [find(before, fleet, name), find(after, fleet, name)];
-    return is?.addOns !== undefined && was !== undefined && was.addOns !== is.addOns;
+    return (
+      is?.addOns !== undefined && was !== undefined && was.addOns !== is.addOns && !addOnNames(is).includes(noBalancers)
+    );
   };
   return fleet.serves ? healthyServers({ current: before, health }, enrolled(before, fleet)).filter(isTold) : [];
 }

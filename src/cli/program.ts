@@ -128,9 +128,13 @@ export function program(screen: Screen, finish: (code: ExitCode) => void): Comma
     );
 
   applyOptions(root.command("delete"))
-    .description("Delete a cluster with all its data and its IP address. Asks you to type its name.")
+    .description(
+      "Delete a cluster with the data of etcd and its IP address. Keeps its volumes. Asks you to type its name.",
+    )
     .argument("<file>", "cluster file")
     .option("--yes", "delete without asking", false)
+    .option("--with-volumes", "also delete the disks of PersistentVolumes, even if the cluster is gone", false)
+    .option("--keep-balancers", "leave the load balancers of Services, if their controller cannot delete them", false)
     .action(async (file: string, options) =>
       finish(await (await import("./apply/apply.ts")).deleteFile(file, options, screen)),
     );

@@ -118,6 +118,11 @@ export const codes = {
   Q115: { severity: "warning", title: "Value that looks like a secret" },
   Q116: { severity: "warning", title: "Chart that is not ready" },
   Q117: { severity: "warning", title: "Add-on that waits for its grant" },
+  Q130: { severity: "warning", title: "Volumes are kept" },
+  Q131: { severity: "warning", title: "Load balancers are left" },
+  Q132: { severity: "warning", title: "What add-ons have made cannot be listed" },
+  Q133: { severity: "error", title: "Volumes to delete cannot be listed" },
+  Q134: { severity: "warning", title: "Volume that others use" },
 } as const satisfies Record<string, CodeEntry>;
 
 /** A code of the registry. */

@@ -1,10 +1,17 @@
 import { addOnManifests } from "../addons/addons.ts";
+import { balancerRefusal } from "../addons/no-balancers/no-balancers.ts";
 import { startupScript } from "../bootstrap/startup-script.ts";
 import type { ClusterSpec } from "../cluster/cluster-spec.ts";
 import { desiredTopology } from "../topology/desired.ts";
 import type { Topology } from "../topology/topology.ts";
+import { noBalancers, withAddOn } from "../topology/workloads/add-ons.ts";
 
 /** The topology that a cluster spec asks for, at rest, with instances that run this version's startup script. */
 export function desiredControlPlane(spec: ClusterSpec): Topology {
   return desiredTopology(spec, startupScript(), addOnManifests(spec));
+}
+
+/** The topology whose replicas delete all Services of type LoadBalancer, and let nobody make new ones. */
+export function refusingBalancers(topology: Topology): Topology {
+  return { ...topology, replicas: topology.replicas.map((each) => withAddOn(each, noBalancers, balancerRefusal)) };
 }

@@ -40,6 +40,7 @@ const projectRights: Readonly<Record<string, Rights>> = {
   "compute.regions": { read: "get" },
   "compute.routers": { read: "get list", change: "create delete update" },
   "compute.subnetworks": { read: "get", change: "use useExternalIp" },
+  "compute.targetPools": { read: "list" },
   "compute.zoneOperations": { read: "get" },
   "compute.zones": { read: "get" },
   "iam.roles": { read: "get" },

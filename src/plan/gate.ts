@@ -30,6 +30,8 @@ export const checks = [
   "reached",
   /** The load balancer's traffic has left the subject. */
   "drained",
+  /** No Service has a load balancer any more, and the API refuses new ones. */
+  "balancers-gone",
 ] as const;
 
 export type Check = (typeof checks)[number];

@@ -23,6 +23,8 @@ export interface StepTraits {
   readonly targets?: true;
   /** Changes no topology, but sets back what was changed outside Quorate: its changes are what Terraform has found. */
   readonly reverts?: true;
+  /** Changes no topology, but imports volumes and deletes them: its changes are what the API has listed. */
+  readonly deletesVolumes?: true;
 }
 
 /** The kinds of steps, in the order in which the plan's public schema names them. */
@@ -47,7 +49,9 @@ export const stepKinds = {
   "update-replica": { restarts: true },
   "update-etcd-node": { restarts: true },
   "mark-for-replacement": {},
+  "delete-balancers": {},
   "delete-cluster": {},
+  "delete-volumes": { deletesVolumes: true },
   "clear-creation": { deletes: true, targets: true },
   "revert-drift": { reverts: true },
   "add-pool": {},

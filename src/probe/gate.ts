@@ -3,6 +3,7 @@ import { allInstances, enrolled, serving } from "../topology/fleet.ts";
 import type { Instance, Topology } from "../topology/topology.ts";
 import { addOnsReady } from "./checks/add-ons-ready.ts";
 import { apiReady } from "./checks/api-ready.ts";
+import { balancersGone } from "./checks/balancers-gone.ts";
 import { certificateNames } from "./checks/certificate-names.ts";
 import { chartReady } from "./checks/chart-ready.ts";
 import { drained } from "./checks/drained.ts";
@@ -34,6 +35,7 @@ const judges = {
   "nodes-drained": nodesDrained,
   reached,
   drained,
+  "balancers-gone": balancersGone,
 } satisfies Record<Check, Judge>;
 
 /** Why a gate does not hold; undefined when it does. */

@@ -2,13 +2,14 @@ import { type StackSettings, synthAttributes } from "../constructs/synth.ts";
 import { digest } from "../plan/digest.ts";
 import type { Basis, DetailedStep, Plan, Stack } from "../plan/plan.ts";
 import type { ResourceChange } from "../plan/resource-change.ts";
-import { type ChangePlan, traits } from "../plan/step.ts";
+import { type ChangePlan, type Step, traits } from "../plan/step.ts";
 import type { Topology } from "../topology/topology.ts";
 import { type Configured, changesBetween, configuredIn } from "./resource-changes.ts";
 
 /**
  * Adds to each step what it does to each resource: the difference between the configurations that its two topologies
- * synthesize to. `observed` is where the plan starts, for plans without steps; `drift` is what a step sets back.
+ * synthesize to. `observed` is where the plan starts, for plans without steps; `drift` is what a step sets back, and `volumes` what
+ * one deletes beside the cluster.
  */
 export function detailPlan(
   change: ChangePlan,
@@ -16,6 +17,7 @@ export function detailPlan(
   settings: StackSettings,
   basis: Basis,
   drift: readonly ResourceChange[] = [],
+  volumes: readonly ResourceChange[] = [],
 ): Plan {
   // A step begins where the one before it ends; what lies further back is not kept.
   let latest: { readonly topology: Topology | null; readonly configured: Configured } | undefined;
@@ -25,12 +27,11 @@ export function detailPlan(
     }
     return latest.configured;
   };
-  const steps = change.steps.map(
-    (step): DetailedStep => ({
-      ...step,
-      changes: traits(step).reverts ? drift : changesBetween(configuration(step.before), configuration(step.after)),
-    }),
-  );
+  const changesOf = (step: Step) => {
+    if (traits(step).deletesVolumes) return volumes;
+    return traits(step).reverts ? drift : changesBetween(configuration(step.before), configuration(step.after));
+  };
+  const steps = change.steps.map((step): DetailedStep => ({ ...step, changes: changesOf(step) }));
   const last = steps.at(-1);
   const { project, backend, googleProviderVersion } = settings;
   const stack: Stack = { project, backend, googleProviderVersion };

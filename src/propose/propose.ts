@@ -13,7 +13,9 @@ import { missingCharts } from "../probe/missing-charts.ts";
 import { missingGrants } from "../probe/missing-grants.ts";
 import { missingNodes } from "../probe/missing-nodes.ts";
 import type { Snapshot } from "../probe/watch.ts";
+import type { Made } from "../topology/made/made.ts";
 import type { Topology } from "../topology/topology.ts";
+import { clearanceOf } from "./clearance.ts";
 import { detailPlan } from "./detail-plan.ts";
 import { missingZones } from "./missing-zones.ts";
 
@@ -29,6 +31,8 @@ export interface Proposal {
   readonly zones?: readonly string[] | undefined;
   /** What was changed outside Quorate beside the topology, as the changes that set it back. */
   readonly drift?: readonly ResourceChange[];
+  /** For a deletion: what add-ons have made; undefined where GCE was not asked. */
+  readonly made?: Made | undefined;
 }
 
 /**
@@ -36,17 +40,19 @@ export interface Proposal {
  * for the first step, the plan is refused. Needs neither Terraform nor credentials.
  */
 export function propose(proposal: Proposal): Plan {
-  const { spec, observed, basis, request = { kind: "none" }, snapshot = null, zones, drift = [] } = proposal;
+  const { spec, observed, basis, request = { kind: "none" }, snapshot = null, zones, drift = [], made } = proposal;
   const { acceptOutage } = spec.controlPlane;
   const asked: ChangeRequest = deletesCluster(request) ? request : { acceptOutage, ...request };
   const health = observed && snapshot && healthOf(observed, snapshot);
-  const change = planChange(observed, desiredControlPlane(spec), asked, health, drift);
+  const clearance = made && deletesCluster(request) ? clearanceOf(request, made, observed, snapshot) : undefined;
+  const change = planChange(observed, desiredControlPlane(spec), asked, health, drift, clearance);
   const missing = zones === undefined || deletesCluster(request) ? [] : missingZones(spec, zones);
   const fit =
     missing.length > 0 ? refusedPlan(spec.name, observed, missing) : fitting(change, observed, snapshot, request);
-  const possible = observed !== null && drift.length > 0 ? atLeastRevert(fit, observed, drift) : fit;
+  const possible =
+    observed !== null && drift.length > 0 && !deletesCluster(request) ? atLeastRevert(fit, observed, drift) : fit;
   const diagnostics = [...possible.diagnostics, ...missingGrants(possible, observed, snapshot)];
-  return detailPlan({ ...possible, diagnostics }, observed, stackSettings(spec), basis, drift);
+  return detailPlan({ ...possible, diagnostics }, observed, stackSettings(spec), basis, drift, clearance?.volumes);
 }
 
 function fitting(

@@ -116,6 +116,11 @@ export class Terraform {
     await this.#text(["untaint", ...this.#locking(), address], { stoppable: false });
   }
 
+  /** Takes a resource into the state as it is. Unlike an import in a plan, this never changes it. */
+  async import(address: string, id: string): Promise<void> {
+    await this.#text(["import", "-input=false", "-no-color", ...this.#locking(), address, id]);
+  }
+
   /** What Terraform and the providers find wrong with the configuration, without asking the cloud. */
   async validate(): Promise<readonly TerraformDiagnostic[]> {
     const ended = await this.#run(["validate", "-json", "-no-color"]);

@@ -67,6 +67,11 @@ export const statusReport = z.object({
    */
   granted: names.nullish(),
   /**
+   * Before a deletion: some of the Services that still have load balancers. null unless it is told to delete them, and its API server
+   * refuses new ones. Absent from reports of earlier versions.
+   */
+  balancers: z.array(podName).max(5).readonly().nullish(),
+  /**
    * Of each chart that it is told of, or that is not removed yet: why it is not ready; null where it is. null as a whole while that is
    * not known, or cannot be read: the rest of the report counts all the same. Absent from reports of earlier versions.
    */

@@ -7,11 +7,16 @@ import { type ChangeRequest, deletesCluster } from "../plan/request.ts";
 import { Watch } from "../probe/watch.ts";
 import { propose } from "../propose/propose.ts";
 import type { ApplyEvent } from "../report/apply-event.ts";
+import { leftLines } from "../report/phrase/left-phrase.ts";
 import type { Terraform, TerraformOptions } from "../terraform/terraform.ts";
 import { sameTopology } from "../topology/equal.ts";
 import { isBegun } from "../topology/observe-begun.ts";
+import type { Topology } from "../topology/topology.ts";
+import { makesBalancers } from "../topology/workloads/add-ons.ts";
 import { ApplyLock } from "./apply-lock.ts";
 import { catchUp } from "./apply-reviewed.ts";
+import { deleteVolumes } from "./deletion/delete-volumes.ts";
+import { findMade } from "./deletion/find-made.ts";
 import { whyMissing } from "./existing-cluster.ts";
 import { StateLock } from "./lock/state-lock.ts";
 import { unlockCommand } from "./lock/unlock-command.ts";
@@ -98,17 +103,20 @@ async function applyLocked(options: ApplyOptions, lock: ApplyLock): Promise<Plan
     onWait: (holder) => emit({ event: "message", text: `Terraform's state is locked. Waiting for ${wordsOf(holder)}` }),
     unlockCommand: (id) => unlockCommand(options.file, id),
   });
-  const workspace = new Workspace({
-    terraform: options.terraform(options.directory, signal, {
+  const terraform = (directory: string) =>
+    options.terraform(directory, signal, {
       onEvent: (event) => {
         const shown = applyEventOf(event);
         if (shown !== undefined) emit(shown);
       },
       permit: () => lock.confirm(),
       stateLock: storage.stateLock ? "held-by-caller" : { waitSeconds: options.lockTimeoutMs / 1000 },
-    }),
+    });
+  const settings = stackSettings(spec);
+  const workspace = new Workspace({
+    terraform: terraform(options.directory),
     directory: options.directory,
-    settings: stackSettings(spec),
+    settings,
     storage,
     cloud,
     locked: (command) => stateLock.hold(command),
@@ -127,10 +135,13 @@ async function applyLocked(options: ApplyOptions, lock: ApplyLock): Promise<Plan
   const { topology, drift } = await observeLive(workspace, storage, wanted);
   if (topology === null && !deletion) emit({ event: "message", text: (await whyMissing(storage, spec)).text });
   const observed = deletion ? await withOrphans(workspace, topology, desiredControlPlane(spec)) : topology;
-  const snapshot = observed === null || deletion ? null : await readReports(observed, watch, { clock, signal, emit });
+  const snapshot =
+    observed && needsReports(observed, request) ? await readReports(observed, watch, { clock, signal, emit }) : null;
   if (signal.aborted) throw stopped(signal);
   const zones = await cloud.zones(spec.region);
-  const plan = propose({ spec, observed, basis: "verified", request, snapshot, zones, drift });
+  const listMade = () => findMade(spec, zones, cloud);
+  const made = deletion ? await listMade() : undefined;
+  const plan = propose({ spec, observed, basis: "verified", request, snapshot, zones, drift, made });
   if (hasErrors(plan.diagnostics)) return plan;
   if (plan.steps.length > 0) {
     if (!(await accept(plan)))
@@ -152,7 +163,8 @@ async function applyLocked(options: ApplyOptions, lock: ApplyLock): Promise<Plan
     const begun = clock.now();
     emit({ event: "step-started", id, of: plan.steps.length, kind, subject, title });
     try {
-      await runStep(step, { ...options, signal, workspace, watch });
+      const volumes = async () => deleteVolumes(step, await listMade(), { ...options, settings, terraform });
+      await runStep(step, { ...options, signal, workspace, watch, deleteVolumes: volumes });
     } catch (error) {
       if (signal.aborted) {
         emit({ event: "interrupted", step: id });
@@ -162,8 +174,15 @@ async function applyLocked(options: ApplyOptions, lock: ApplyLock): Promise<Plan
     }
     emit({ event: "step-finished", id, seconds: (clock.now() - begun) / 1000 });
   }
+  // Listed again: the controllers have run since the plan was made.
+  if (deletion) for (const text of leftLines(await listMade())) emit({ event: "message", text });
   emit({ event: "finished", steps: plan.steps.length, seconds: (clock.now() - started) / 1000 });
   return plan;
+}
+
+/** A deletion asks replicas only whether they can have load balancers deleted. */
+function needsReports(observed: Topology, request: ChangeRequest | undefined): boolean {
+  return !deletesCluster(request) || (makesBalancers(observed) && !request.keepBalancers);
 }
 
 function wordsOf(holder: { readonly operation: string; readonly who: string } | undefined): string {

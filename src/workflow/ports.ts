@@ -39,6 +39,8 @@ export interface Cloud {
     readonly type: string;
     readonly attributes: Resource["attributes"];
   }): Promise<string | undefined>;
+  /** All items of a collection of Compute Engine in the project, such as `global/firewalls`. Throws where that is refused. */
+  list(path: string): Promise<readonly unknown[]>;
   /** The zones of a region, none of one that does not exist; undefined where that may not be asked. */
   zones(region: string): Promise<readonly string[] | undefined>;
 }

@@ -15,6 +15,8 @@ import type { Workspace } from "./workspace.ts";
 export interface StepRun {
   readonly workspace: Workspace;
   readonly watch: Watch;
+  /** Takes a step that deletes volumes, which are in no state of the cluster. */
+  readonly deleteVolumes: () => Promise<void>;
   readonly storage: Storage;
   readonly cloud: Cloud;
   readonly clock: Clock;
@@ -40,6 +42,7 @@ const mostApplies = 2;
  */
 export async function runStep(step: DetailedStep, run: StepRun): Promise<void> {
   const { before, after, changes } = step;
+  if (traits(step).deletesVolumes) return retryTransient(step, run, run.deleteVolumes);
   if (before !== null && needsAnnouncement(step))
     await retryTransient(step, run, () => announceToAll(before, run.workspace));
   await pass("before", step, before, run);

@@ -18,6 +18,12 @@ const consoleLines = 20;
 /** Characters. */
 const longestLine = 400;
 
+/** Where there is more to say than to look at the replica. */
+const remedies: Partial<Record<Gate["check"], string>> = {
+  "balancers-gone":
+    "`kubectl describe service` shows the cause. Then run the same command again, or add --keep-balancers to delete the cluster all the same",
+};
+
 export interface GateWait {
   /** The gates of one moment: before a step, or after it. */
   readonly gates: readonly Gate[];
@@ -80,7 +86,8 @@ async function timedOut(gate: Gate, { topology, cloud, timeoutMs }: GateWait, re
   return new RunError(
     "gate-timeout",
     `${gate.check} of ${gate.subject} does not hold after ${timeoutMs / 1000} s: ${reason}`,
-    "Find the cause on the replica, then run the same command again: it continues from this step",
+    remedies[gate.check] ??
+      "Find the cause on the replica, then run the same command again: it continues from this step",
     lines.length > 0 ? [`Serial console of ${gate.subject}:`, ...lines.slice(-consoleLines).map(consoleLine)] : [],
   );
 }

@@ -96,6 +96,14 @@ export class Workspace {
     }
   }
 
+  /** Takes a resource into the state that no topology has: the next plan deletes it. */
+  async import({ to, id }: Import): Promise<void> {
+    const { directory, terraform } = this.#options;
+    const [type = "", name = ""] = to.split(".");
+    await writeFile(join(directory, importsFile), JSON.stringify({ resource: { [type]: { [name]: {} } } }));
+    await this.#locked(() => terraform.import(to, id));
+  }
+
   /** Writes into the state what is there now, and changes nothing else. */
   async refresh(topology: Topology): Promise<void> {
     await this.#configure(topology, [], []);

@@ -27,6 +27,8 @@ describe("each section has a remedy, and an example that draws its code", () => 
   test.each(sections)("$heading", ({ heading, example, remedy }) => {
     const code = heading.slice(0, 4);
     expect(remedy).toBe(true);
+    // Those of a deletion are about what is in the cloud.
+    if (code >= "Q130" && code <= "Q134") return;
     // Plans' refusals need more than a file.
     if ((code >= "Q050" && code < "Q090") || ["Q094", "Q096", "Q101"].includes(code)) return;
     // Too long for a page; a live cluster.

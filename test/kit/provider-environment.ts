@@ -1,4 +1,5 @@
 import type { GoogleProviderSource } from "../../scripts/ensure-google-provider.ts";
+import { volumeType } from "../../src/topology/made/volumes.ts";
 import { resourceType } from "../../src/topology/names.ts";
 
 /** Terraform and the provider end before their garbage is in anybody's way; collecting it was a quarter of Terraform's time. */
@@ -20,6 +21,6 @@ export function providerEnvironment(
   types: "of clusters" | "all",
 ): Record<string, string> {
   const { environment } = google.source === "build" && types === "of clusters" ? google.lean : google;
-  const clusters = { GOOGLE_PROVIDER_RESOURCE_TYPES: Object.values(resourceType).join(",") };
+  const clusters = { GOOGLE_PROVIDER_RESOURCE_TYPES: [...Object.values(resourceType), volumeType.region].join(",") };
   return { ...environment, ...clusters, ...silent, ...rareCollection, CHECKPOINT_DISABLE: "1" };
 }

@@ -19,6 +19,7 @@ async function timedOut(serialConsole: Cloud["serialConsole"]): Promise<unknown>
       readStatus: async () => undefined,
       serialConsole,
       existing: async () => undefined,
+      list: async () => [],
       zones: async () => undefined,
     },
     clock: { now: () => 0, sleep: async () => undefined },

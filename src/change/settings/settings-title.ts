@@ -3,7 +3,7 @@ import { fleetsOf, instancesOf } from "../../topology/fleet.ts";
 import type { OutdatedPart } from "../../topology/outdated-parts.ts";
 import { type ClusterSettings, clientRanges, hasInternalAddress } from "../../topology/settings.ts";
 import type { Instance, Topology } from "../../topology/topology.ts";
-import { addOnChanges } from "../../topology/workloads/add-ons.ts";
+import { addOnChanges, noBalancers } from "../../topology/workloads/add-ons.ts";
 import { admission } from "../../topology/workloads/pools.ts";
 import { find } from "../situation.ts";
 import { chartParts } from "./charts.ts";
@@ -60,6 +60,7 @@ function egressPart({ settings: was }: Topology, { settings: is }: Topology): st
 const inWords: Readonly<Record<string, string>> = {
   [`install ${admission}`]: "let nodes of pools join",
   [`remove ${admission}`]: "let no more nodes join",
+  [`remove ${noBalancers}`]: "let Services have load balancers again",
 };
 
 /** Each once, whoever is told of it. */

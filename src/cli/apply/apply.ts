@@ -4,7 +4,7 @@ import { diagnosticsOf, readClusterFile, specOf } from "../../adapters/cluster-f
 import { hasErrors } from "../../cluster/diagnostic.ts";
 import { describe } from "../../cluster/user-error.ts";
 import { refusesRest } from "../../plan/refused-rest.ts";
-import { type ChangeRequest, deletesCluster, toReplace } from "../../plan/request.ts";
+import { type ChangeRequest, type Deletion, deletesCluster, toReplace } from "../../plan/request.ts";
 import { renderEvent } from "../../report/progress.ts";
 import { renderTerminal } from "../../report/terminal/terminal.ts";
 import { findTerraform } from "../../terraform/binary.ts";
@@ -38,8 +38,13 @@ export async function applyFile(file: string, options: ApplyOptions, screen: Scr
 }
 
 /** `quorate delete`: deletes the whole cluster. */
-export async function deleteFile(file: string, options: ApplyOptions, screen: Screen): Promise<ExitCode> {
-  return applyRequest(file, { kind: "delete-cluster" }, options, screen);
+export async function deleteFile(
+  file: string,
+  options: ApplyOptions & Required<Omit<Deletion, "kind">>,
+  screen: Screen,
+): Promise<ExitCode> {
+  const { withVolumes, keepBalancers } = options;
+  return applyRequest(file, { kind: "delete-cluster", withVolumes, keepBalancers }, options, screen);
 }
 
 /** Applies what the file asks for, and with it what is requested beyond that. */

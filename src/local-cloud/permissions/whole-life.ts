@@ -52,8 +52,19 @@ const besides = permissionsOf({
   "secretmanager.secrets": ["update"],
 });
 
+/** With these, a deletion finds what add-ons have made. */
+const lists = [
+  "addresses",
+  "disks",
+  "firewalls",
+  "forwardingRules",
+  "instanceGroups",
+  "regionBackendServices",
+  "targetPools",
+].map((kind) => `compute.${kind}.list`);
+
 /** The permissions of whoever creates, changes, replaces and deletes clusters. */
-export const wholeLife: readonly string[] = [...plainLife, ...besides];
+export const wholeLife: readonly string[] = [...plainLife, ...besides, ...lists, "compute.regions.get"];
 
 function permissionsOf(acts: Acts): readonly string[] {
   return Object.entries(acts).flatMap(([kind, each]) => each.map((act) => `${kind}.${act}`));

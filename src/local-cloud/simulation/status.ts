@@ -1,5 +1,6 @@
 import { groupName } from "../../topology/names.ts";
 import type { StatusReport } from "../../topology/status-report.ts";
+import { noBalancers } from "../../topology/workloads/add-ons.ts";
 import type { Machine } from "../driver.ts";
 import { type Alive, type Etcd, learners, type Member, voters } from "./etcd.ts";
 import { addOns, charts, drainedGroups, etcdServers, extraSans, poolOf } from "./machine-metadata.ts";
@@ -37,6 +38,8 @@ export function statusReport(
     etcdServers: serves ? (etcdServers(machine) ?? []) : [],
     // A simulated cluster has no keys that Google could be given.
     granted: [],
+    // Nor has it Services.
+    balancers: serves && addOns(machine).includes(noBalancers) ? [] : null,
     addOns: serves ? addOns(machine) : [],
     charts: serves ? Object.fromEntries(charts(machine).map((name) => [name, null])) : null,
     nodes: serves ? readyNodes(world, key) : null,

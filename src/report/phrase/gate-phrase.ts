@@ -39,4 +39,5 @@ const phrases = {
   "nodes-drained": (names) => `no pods are left on the nodes of ${names}`,
   reached: (names) => `your load balancer reaches ${names}`,
   drained: (names) => `no more traffic reaches ${names}`,
+  "balancers-gone": () => "no Service has a load balancer",
 } satisfies Record<Check, (names: string, one: boolean) => string>;

@@ -6,7 +6,7 @@ import type { Topology } from "../../topology/topology.ts";
 import { lostAddress, widenedAccess } from "../risk/access.ts";
 import { lostAddOns } from "../risk/add-ons.ts";
 import { changedCharts } from "../risk/charts.ts";
-import { deletedDisks, disksOf } from "../risk/data.ts";
+import { deletedDisks, deletedVolumes, disksOf } from "../risk/data.ts";
 import { type KindEntry, type RiskKind, riskKinds, type Stake } from "../risk/kind.ts";
 import { lostNodes } from "../risk/nodes.ts";
 import { fatalLoss, lostRedundancy, survivesAnyZone, zonesPhrase } from "../risk/redundancy.ts";
@@ -86,7 +86,7 @@ const unchanged = {
 function stakes(plan: Plan): readonly Stake[] {
   const { steps, to } = plan;
   const from = existing(plan);
-  if (to === null) return [deletion(from)];
+  if (to === null) return [deletion(from), ...deletedVolumes(steps)];
   return [
     ...interruptions(steps),
     ...widenedAccess(from, to),
@@ -115,7 +115,7 @@ function existing({ from }: Plan): Plan["from"] {
 function deletion(from: Plan["from"]): Stake {
   const disks = disksOf(from);
   if (disks.length === 0) return { kind: "deletion", text: "Deletes what is left of the cluster" };
-  return { kind: "deletion", text: `Deletes the cluster and its data: ${disks.join(", ")}, all disks and the IP` };
+  return { kind: "deletion", text: `Deletes the cluster and its data: ${disks.join(", ")}, boot disks and the IP` };
 }
 
 function announcement({ code, message, remedy }: Diagnostic): readonly Stake[] {

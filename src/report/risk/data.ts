@@ -1,4 +1,5 @@
 import type { DetailedStep } from "../../plan/plan.ts";
+import { traits } from "../../plan/step.ts";
 import { voting } from "../../topology/fleet.ts";
 import type { Topology } from "../../topology/topology.ts";
 import type { Stake } from "./kind.ts";
@@ -31,4 +32,11 @@ export function disksOf(topology: Topology | null): readonly string[] {
   const orphans = topology.orphans.filter(({ etcdDisk }) => etcdDisk !== undefined);
   const voters = voting(topology).of(topology);
   return [...voters, ...orphans].map(({ name }) => name);
+}
+
+/** Volumes that are deleted with the cluster, each by its name. */
+export function deletedVolumes(steps: readonly DetailedStep[]): readonly Stake[] {
+  const changes = steps.flatMap((step) => (traits(step).deletesVolumes ? step.changes : []));
+  const names = changes.map(({ before }) => before?.["description"]).join("; ");
+  return changes.length === 0 ? [] : [{ kind: "deletion", text: `Deletes volumes and their data: ${names}` }];
 }

@@ -1,8 +1,8 @@
 import { isDeepStrictEqual } from "node:util";
-import { isGrantee } from "../../cluster/grants.ts";
+import { type Grantee, isGrantee } from "../../cluster/grants.ts";
 import { sorted } from "../sorted.ts";
 import type { StatusReport } from "../status-report.ts";
-import type { Instance } from "../topology.ts";
+import type { Instance, Topology } from "../topology.ts";
 
 /** What an instance keeps in the cluster beside the control plane, by the add-on's name. */
 function addOnsOf({ addOns }: Pick<Instance, "addOns">): Readonly<Record<string, unknown>> {
@@ -38,4 +38,18 @@ export function isAddOnReady(name: string, reports: readonly StatusReport[]): bo
 export function waitsForGrant(name: string, reports: readonly StatusReport[]): boolean {
   const known = reports.flatMap(({ granted }) => (granted ? [granted] : []));
   return isGrantee(name) && known.length > 0 && !known.flat().includes(name);
+}
+
+/** The add-on that makes load balancers for Services. */
+export const balancerController: Grantee = "cloud-controller-manager";
+/** The add-on by which a deletion tells replicas to delete these Services. */
+export const noBalancers = "no-balancers";
+
+export function makesBalancers({ replicas }: Topology): boolean {
+  return replicas.flatMap(addOnNames).includes(balancerController);
+}
+
+/** The replica, told of one more add-on. It is applied first: no other one that fails holds it up. */
+export function withAddOn(replica: Instance, name: string, manifests: unknown): Instance {
+  return { ...replica, addOns: JSON.stringify({ [name]: manifests, ...addOnsOf(replica) }, null, 1) };
 }

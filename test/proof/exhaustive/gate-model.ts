@@ -30,6 +30,7 @@ export function opens({ check, subject }: Gate, world: World, announced: Topolog
     case "nodes-ready":
     case "chart-ready":
     case "nodes-drained":
+    case "balancers-gone":
     case "reached":
       return world.up(subject);
     case "drained":

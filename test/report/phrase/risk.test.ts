@@ -51,7 +51,7 @@ const drift: ResourceChange = {
 const cases = {
   deletion: [
     () => change(three, three, { request: { kind: "delete-cluster" } }),
-    "danger: Deletes the cluster and its data: prod-b, prod-c, prod-d, all disks and the IP",
+    "danger: Deletes the cluster and its data: prod-b, prod-c, prod-d, boot disks and the IP",
   ],
   outage: [
     () => {

@@ -26,6 +26,7 @@ def report(
     etcd_servers: Iterable[str] = (),
     add_ons: Iterable[str] = (),
     granted: list[str] | None = None,
+    balancers: list[str] | None = None,
     charts: dict[str, Any] | None = None,
     nodes: dict[str, int] | None = None,
     draining: dict[str, Any] | None = None,
@@ -36,7 +37,7 @@ def report(
     `extra_sans`: names that the cluster's file adds, and for which the API server answers. `etcd_servers`: hosts of the etcd nodes
     that it was started with. `add_ons`: those that are in the cluster as it is told, and ready. `nodes`: how many nodes of each group
     are ready; None: not known. `draining`: of each group of nodes that this replica drains, how many nodes still have pods, and which
-    pods do not go. `granted`: the add-ons that Google accepts.
+    pods do not go. `granted`: the add-ons that Google accepts. `balancers`: Services that a deletion waits for.
     """
     return {
         "name": name,
@@ -57,6 +58,7 @@ def report(
         "etcdServers": sorted(etcd_servers),
         "addOns": list(add_ons),
         "granted": granted,
+        "balancers": balancers,
         "charts": charts,
         "nodes": nodes,
         "draining": draining or {},

@@ -36,6 +36,7 @@ class Agent(ServingLoop):
             certificate_days=self._try("certificates", lambda: days_left(time.time())) if begun else None,
             extra_sans=self._names(ready),
             granted=self._granted,
+            balancers=self._balancers_left(ready),
             add_ons=self._keep_add_ons(ready),
             charts=self._keep_charts(ready),
             nodes=self._ready_nodes(ready),

@@ -89,6 +89,7 @@ class Agent(ServingLoop):
             disk_percent=self._try("data disk", disk.percent_used),
             extra_sans=self._names(ready),
             granted=self._granted,
+            balancers=self._balancers_left(ready),
             add_ons=self._keep_add_ons(ready),
             charts=self._keep_charts(ready),
             nodes=self._ready_nodes(ready),

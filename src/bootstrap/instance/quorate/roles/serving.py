@@ -5,6 +5,7 @@ from collections.abc import Iterable
 from dataclasses import replace
 
 from quorate import packages, tls
+from quorate.agent import balancers
 from quorate.agent.add_ons import AddOns
 from quorate.agent.charts import Charts
 from quorate.agent.grants import Grants
@@ -47,6 +48,7 @@ class ServingLoop(Loop):
         self._grants = Grants()
         # The add-ons that Google accepts; None: not known yet.
         self._granted: list[str] | None = None
+        self._balancers: list[str] | None = None
         self._pool_nodes = PoolNodes(settings, lease, ADMIN)
         self._kubelets = KubeletCertificates(settings)
         # Of which add-ons it is known that they are there, and what the replica was told then.
@@ -86,6 +88,17 @@ class ServingLoop(Loop):
             # What was ready while it was off has yet to start.
             self._there, self._granted = ((), None), granted
         return self._kept.keep(api, allowed)
+
+    def _balancers_left(self, ready: bool):
+        """Services that still have load balancers, where this replica is told to delete them; else None. Nothing waits for that."""
+        if ready and balancers.ADD_ON in json.loads(self._add_ons or "{}"):
+            self._in_background("deleting load balancers", self._delete_balancers)
+        else:
+            self._balancers = None
+        return self._balancers
+
+    def _delete_balancers(self):
+        self._balancers = self._try("load balancers", lambda: balancers.delete_all(tls.api_client(ADMIN)))
 
     def _keep_charts(self, ready: bool):
         """Why each chart is not ready; None as a whole while that is not known. Nothing waits for Helm."""
