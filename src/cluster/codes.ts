@@ -121,6 +121,11 @@ export const codes = {
   Q120: { severity: "error", title: "Pool without either size or autoscale" },
   Q121: { severity: "error", title: "Bounds of an autoscaled pool" },
   Q122: { severity: "error", title: "Service account that nodes cannot run as" },
+  Q130: { severity: "warning", title: "Volumes are kept" },
+  Q131: { severity: "warning", title: "Load balancers are left" },
+  Q132: { severity: "warning", title: "What add-ons have made cannot be listed" },
+  Q133: { severity: "error", title: "Volumes to delete cannot be listed" },
+  Q134: { severity: "warning", title: "Volume that others use" },
 } as const satisfies Record<string, CodeEntry>;
 
 /** A code of the registry. */

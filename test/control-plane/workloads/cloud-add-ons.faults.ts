@@ -180,4 +180,14 @@ import { curl, fields, untilReady, webServer } from "./reach.ts";
     );
     expect(new Set(restarts)).toEqual(new Set(["0"]));
   });
+
+  test("R7: a deletion takes load balancers along, and names the volume, which goes only when that is asked", async () => {
+    const kept = await volumes();
+    const said = await lab.quorate("delete", "cluster.yaml");
+    process.stderr.write(said);
+    expect(said).toContain(`gcloud compute disks delete ${kept[0]?.replace("disks/", "")}`);
+    expect(await inventory(lab.bench.cloud)).toEqual(kept);
+    expect(await lab.quorate("delete", "cluster.yaml", "--with-volumes")).toContain("default/shop");
+    expect(await inventory(lab.bench.cloud)).toEqual([]);
+  }, patience);
 });
