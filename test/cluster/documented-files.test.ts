@@ -27,6 +27,7 @@ test("docs/cluster-file.md lists exactly the keys of the examples, of a chart, a
     return [...section.matchAll(/^\| `(\w+)`/gm)].map(([, key]) => (path === undefined ? key : `${path}.${key}`));
   });
   const examples = [
+    "examples/cloud-add-ons.yaml",
     "examples/external-etcd.yaml",
     "examples/five-replicas.yaml",
     "examples/internal.yaml",

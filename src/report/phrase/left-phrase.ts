@@ -14,7 +14,7 @@ const groups: Readonly<Record<string, string>> = {
 };
 
 /** What is left after a deletion, with the commands that delete it; no line where nothing is. */
-export function leftLines({ volumes, balancers, unlisted }: Made): readonly string[] {
+export function leftLines({ volumes, balancers, strays, unlisted }: Made): readonly string[] {
   const section = (head: string, lines: readonly string[]) =>
     lines.length === 0 ? [] : [head, ...lines.map((line) => `  ${line}`)];
   return [
@@ -25,6 +25,10 @@ export function leftLines({ volumes, balancers, unlisted }: Made): readonly stri
     ...section(
       `Load balancers are left, and cost money: ${balancerWords(balancers)}. Delete them in this order:`,
       balancers.map(deletion),
+    ),
+    ...section(
+      `Unused addresses cost money. These were reserved by this cluster or by another one, for ${balancerWords(strays)}:`,
+      strays.map(deletion),
     ),
     ...section("More may be left, and cost money. These lists could not be read:", Object.values(unlisted).flat()),
   ];

@@ -7,6 +7,8 @@ export interface Made {
   readonly volumes: readonly Volume[];
   /** In an order in which they can be deleted. */
   readonly balancers: readonly BalancerPart[];
+  /** Addresses of Services that nothing uses. Nothing shows which cluster has reserved them. */
+  readonly strays: readonly BalancerPart[];
   /** Why there may be more of each: the lists that could not be read. */
   readonly unlisted: { readonly volumes: readonly string[]; readonly balancers: readonly string[] };
 }

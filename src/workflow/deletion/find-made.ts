@@ -1,6 +1,6 @@
 import { type ClusterSpec, instanceSpecs } from "../../cluster/cluster-spec.ts";
 import { isUserError } from "../../cluster/user-error.ts";
-import { balancersIn } from "../../topology/made/balancers.ts";
+import { balancersIn, strayAddresses } from "../../topology/made/balancers.ts";
 import type { Made } from "../../topology/made/made.ts";
 import { volumesIn } from "../../topology/made/volumes.ts";
 import { Attributes } from "../../topology/resource.ts";
@@ -30,13 +30,14 @@ export async function findMade(
     return answers.flatMap((answer) => ("value" in answer ? answer.value : [])).map((item) => new Attributes(item));
   };
   const volumes = volumesIn(spec.name, await list("disks", [...inZones, ...inRegion], unlisted.volumes));
+  const addresses = await list("addresses", inRegion);
   const balancers = balancersIn(spec.name, {
     firewalls: await list("firewalls", ["global"]),
     forwardingRules: await list("forwardingRules", inRegion),
-    addresses: await list("addresses", inRegion),
+    addresses,
     targetPools: await list("targetPools", inRegion),
     backendServices: await list("backendServices", inRegion),
     instanceGroups: await list("instanceGroups", inZones),
   });
-  return { cluster: spec.name, volumes, balancers, unlisted };
+  return { cluster: spec.name, volumes, balancers, strays: strayAddresses(addresses, balancers), unlisted };
 }

@@ -29,8 +29,8 @@ import { startPodOnEachNode, untilAllReachAll } from "./reach.ts";
     async () => {
       const wanted: Wanted = { ...controlPlane, podNetwork: "flannel" };
       if (wanted.unmanaged) {
-        // Its owner can configure it only for replicas that exist, and add-ons need it (docs/endpoints.md).
-        await lab.apply(controlPlane);
+        // Its owner can configure it only for replicas that exist, and workers need it (docs/endpoints.md).
+        await lab.apply(wanted);
         balancer = await startOwnBalancer(lab);
       }
       await lab.quorate("apply", await lab.bench.write({ ...wanted, pools: { general: 2 } }));

@@ -12,6 +12,7 @@ const machine = (name: string): Machine => ({
   project: "acme",
   zone: "europe-west1-b",
   name,
+  machineType: "e2-standard-4",
   running: true,
   metadata: { "quorate-cluster": JSON.stringify({ name: "prod" }) },
   serviceAccount: null,

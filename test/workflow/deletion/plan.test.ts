@@ -197,3 +197,12 @@ test.each<[object[], string | undefined]>([
   const view: Partial<View> = { servers: ["prod-b", "prod-c"], snapshot: reporting(...reports) };
   expect(judge({ when: "after", check: "balancers-gone", subject: "prod" }, view as View)).toBe(reason);
 });
+
+test("an unused address of a Service is named, although nothing shows whose it is", async () => {
+  const addresses = { [a1]: "RESERVED", [a2]: "IN_USE", office: "RESERVED" };
+  const project = Object.entries(addresses).map(([name, status]) => [`${region}/addresses/${name}`, { status }]);
+  expect(leftLines(await found(Object.fromEntries(project)))).toEqual([
+    expect.stringContaining("or by another one"),
+    expect.stringContaining(`addresses delete ${a1}`),
+  ]);
+});

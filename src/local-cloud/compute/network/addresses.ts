@@ -55,8 +55,9 @@ export const addresses: Collection<Address> = {
     };
   },
   beforeDelete: ({ store }, address) => {
-    // The rule of a target pool keeps the IP as an ephemeral one: Kubernetes relies on that.
-    const user = addressUsers(store, address).find((key) => store.forwardingRules.get(key)?.target === undefined);
+    // Kubernetes relies on this: the rule of a Service keeps the IP as an ephemeral one. Of other users, nobody has seen that.
+    if (String(address["description"]).includes("kubernetes.io/service-name")) return;
+    const [user] = addressUsers(store, address);
     if (user !== undefined) throw inUse(address.key, user);
   },
   actions: { setLabels },

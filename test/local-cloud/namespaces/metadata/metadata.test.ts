@@ -8,6 +8,7 @@ const machine: Machine = {
   project: "acme",
   zone: "europe-west1-b",
   name: "prod-b",
+  machineType: "e2-standard-4",
   running: true,
   metadata: { "quorate-role": "init", "enable-guest-attributes": "TRUE" },
   serviceAccount: "prod@acme.iam.gserviceaccount.com",

@@ -5,9 +5,8 @@ while connections that are open go on for a while.
 """
 
 import ipaddress
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 
-from quorate.endpoint import external
 from quorate.endpoint.closed import is_closed
 from quorate.endpoint.nft import nft
 from quorate.journal import say
@@ -17,7 +16,8 @@ from quorate.settings import Settings
 PACKAGES = ()
 _HOSTS = "/etc/hosts"
 _TABLE = ("inet", "quorate_closed")
-_MARK = "# quorate: while the cluster begins"
+_OWN_API = ("ip", "quorate_own_api")
+_MARK = "# quorate: this replica asks its own API server"
 
 
 def packets(settings: Settings):
@@ -48,6 +48,9 @@ class Intake:
         return [("sport", "=", f":{self._settings.port}", "and", "(", *_peers(self._settings), ")")]
 
     def keep(self, _: bool):
+        # Without it, the way through the load balancer is left.
+        with suppress(ProgramFailed):
+            _answer_here(self._settings)
         refusing = nft("list", "table", *_TABLE)[0] == 0
         if self._closed and not refusing:
             nft("-f", "-", given=_refusal(self._settings))
@@ -64,16 +67,29 @@ def intake(settings: Settings):
 
 @contextmanager
 def answered_here(settings: Settings):
-    """Lets this instance answer at the endpoint while kubeadm, which asks there, begins the cluster: see `external`."""
-    if _is_address(settings.endpoint):
-        with external.answered_here(settings):
-            yield
-        return
-    _write_hosts(f"{settings.ip} {settings.endpoint} {_MARK}\n")
-    try:
-        yield
-    finally:
-        _write_hosts("")
+    """Lets this instance answer at the endpoint, where kubeadm asks while it begins the cluster. That stays so. ProgramFailed."""
+    _answer_here(settings)
+    yield
+
+
+def _answer_here(settings: Settings):
+    """kube-proxy asks at the endpoint, and the load balancer may not know any replica yet (B4). ProgramFailed."""
+    if not _is_address(settings.endpoint):
+        _write_hosts(f"{settings.ip} {settings.endpoint} {_MARK}\n")
+    elif nft("list", "table", *_OWN_API)[0] != 0 and nft("-f", "-", given=_diversion(settings))[0] != 0:
+        raise ProgramFailed("nft cannot lead this instance to its own API server")
+
+
+def _diversion(settings: Settings):
+    """Not a local route: the load balancer may connect from the same address, and needs its answers."""
+    return f"""
+table {" ".join(_OWN_API)} {{
+  chain output {{
+    type nat hook output priority -110; policy accept;
+    ip daddr {settings.endpoint} tcp dport {settings.port} dnat to {settings.ip}
+  }}
+}}
+"""
 
 
 def _refusal(settings: Settings):
@@ -90,10 +106,10 @@ table {" ".join(_TABLE)} {{
 
 
 def _write_hosts(line: str):
-    """Replaces the line that an earlier attempt may have left."""
     try:
-        others = [each for each in read_existing(_HOSTS).splitlines(keepends=True) if _MARK not in each]
-        write_file(_HOSTS, "".join(others) + line, 0o644)
+        hosts = read_existing(_HOSTS)
+        if line not in hosts:
+            write_file(_HOSTS, f"{hosts.rstrip()}\n{line}", 0o644)
     except OSError as error:
         raise ProgramFailed(f"{_HOSTS} cannot be written: {error}") from error
 
