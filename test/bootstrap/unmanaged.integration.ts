@@ -7,7 +7,7 @@ import { python } from "../kit/python.ts";
 
 const log = (line: string) => void process.stderr.write(`${line}\n`);
 
-(canMakeNamespaces ? describe : describe.skip)("B2, R16: a replica behind a HAProxy that nobody commands", () => {
+(canMakeNamespaces ? describe : describe.skip)("B2, B4, R16: a replica behind a HAProxy that nobody commands", () => {
   let programs: string;
 
   beforeAll(async () => {
@@ -35,6 +35,7 @@ const log = (line: string) => void process.stderr.write(`${line}\n`);
       drained: true,
       "watches here": true,
       "answers while closed": ["10.132.0.3"],
+      "answers the replica itself": "10.132.0.2",
       "reached again": true,
       failures: [],
     });

@@ -26,7 +26,8 @@ REPLICA, OTHER, BALANCER, PORT, METADATA_PORT = "10.132.0.2", "10.132.0.3", "10.
 settings: Any = SimpleNamespace(
     ip=REPLICA,
     endpoint_kind="unmanaged",
-    endpoint="api.prod.example.com",
+    # Not a name: that would be written into the hosts of this machine.
+    endpoint=BALANCER,
     port=PORT,
     internal_endpoint="", pod_cidr="10.244.0.0/16",
     allowed=(f"{BALANCER}/32",),
@@ -181,6 +182,8 @@ def play(first: ThreadPoolExecutor, clients: Clients):
     seen = len(clients.answers)
     until(lambda: len(clients.answers) > seen + 20)
     while_closed = sorted(set(clients.answers[seen:]))
+    with get() as answer:
+        own = answer.read().decode()
 
     Metadata.closed = False
     traffic.look()
@@ -190,6 +193,7 @@ def play(first: ThreadPoolExecutor, clients: Clients):
         "drained": drained,
         "watches here": len(here) > 0 and all(ended),
         "answers while closed": while_closed,
+        "answers the replica itself": own,
         "reached again": again,
         "failures": clients.failures,
     }
