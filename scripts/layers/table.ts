@@ -17,7 +17,7 @@ type PureModule = "node:crypto" | "node:util" | "picocolors" | "sarif" | "yaml" 
 
 const pure = {
   cluster: { imports: [], modules: ["node:util", "yaml", "zod"] },
-  topology: { imports: ["cluster"], modules: ["node:util", "zod"] },
+  topology: { imports: ["cluster"], modules: ["node:crypto", "node:util", "zod"] },
   plan: { imports: ["cluster", "topology"], modules: ["node:crypto"] },
   change: { imports: ["cluster", "topology", "plan"], modules: ["node:util"] },
   doctor: { imports: ["cluster", "topology"], modules: [] },

@@ -11,7 +11,7 @@ import { changeServers } from "./voters/change-servers.ts";
 import { revive } from "./voters/lost-quorum.ts";
 import { addSafely, changeVoters } from "./voters/membership.ts";
 import { clearOrphans, repair } from "./voters/repair.ts";
-import { restartIdle, restartWithOutage, startStopped } from "./voters/update-replica.ts";
+import { mendOptions, restartIdle, restartWithOutage, startStopped } from "./voters/update-replica.ts";
 
 /** A situation in which there may be no cluster yet. */
 type Beginning = Omit<Situation, "current"> & { readonly current: Topology | null };
@@ -28,11 +28,14 @@ function nextOf(situation: Situation): Proposal | Refusal | undefined {
   const endpoint = endpointSteps(situation.current);
   return (
     inSome(situation, clearOrphans) ??
+    // The others cannot join a first replica whose API server does not start.
+    (situation.current.secretAccess === "write" ? inSome(situation, mendOptions) : undefined) ??
     inSome(situation, createReplicas) ??
     endpoint.rescue?.(situation) ??
     inSome(situation, restartIdle) ??
     unfinishedFirst(situation) ??
     inSome(situation, startStopped) ??
+    inSome(situation, mendOptions) ??
     revokeSecretWriter(situation) ??
     updateSettings(situation) ??
     inSome(situation, addUnannounced) ??

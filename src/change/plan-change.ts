@@ -5,6 +5,7 @@ import { isRefusal } from "../plan/refusal.ts";
 import { type ChangeRequest, deletesCluster, toReplace } from "../plan/request.ts";
 import type { ResourceChange } from "../plan/resource-change.ts";
 import { type ChangePlan, type EtcdState, type Step, traits, type Verdict } from "../plan/step.ts";
+import { withOptions } from "../topology/api-server.ts";
 import { sameTopology } from "../topology/equal.ts";
 import { changedAll, type Fleet, fleetWith, instanceNames, serving, voting } from "../topology/fleet.ts";
 import { isBegun } from "../topology/observe-begun.ts";
@@ -23,6 +24,7 @@ import { letsInAgain, revertDrift } from "./revert-drift.ts";
 import { chartGates } from "./settings/charts.ts";
 import { keptAccess } from "./settings/secret-access.ts";
 import { find, healthyMembers, type Proposal } from "./situation.ts";
+import { optionsByNow } from "./voters/api-options.ts";
 import { etcdServers } from "./voters/etcd-servers.ts";
 import { oldestEtcd } from "./voters/etcd-version.ts";
 import { startingFirst } from "./voters/lost-quorum.ts";
@@ -160,7 +162,7 @@ function inherit(current: Topology, desired: Topology, health: Health): Topology
     // What an interrupted creation has told a replica says nothing as long as there is no etcd.
     const known = voting(current).of(current).length > 0 ? there : undefined;
     const etcdVersion = there?.etcdVersion ?? running ?? instance.etcdVersion;
-    const { addOns: _, ...bare } = instance;
+    const { addOns: _, ...bare } = withOptions(instance, optionsByNow({ current, health }, fleet, instance));
     return {
       ...bare,
       ...(addOns === undefined ? {} : { addOns }),

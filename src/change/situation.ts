@@ -59,7 +59,11 @@ export function restarting(situation: Situation, fleet: Fleet): Instance[] {
 
 /** Whether an instance has to be stopped to become what is wanted, or its API server. */
 export function restarts(instance: Instance, wanted: Instance): boolean {
-  return instance.machineType !== wanted.machineType || !isDeepStrictEqual(instance.etcdServers, wanted.etcdServers);
+  return (
+    instance.machineType !== wanted.machineType ||
+    instance.apiServer !== wanted.apiServer ||
+    !isDeepStrictEqual(instance.etcdServers, wanted.etcdServers)
+  );
 }
 
 /** What shows that an instance of this fleet has come up. */

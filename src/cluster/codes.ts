@@ -118,6 +118,11 @@ export const codes = {
   Q115: { severity: "warning", title: "Value that looks like a secret" },
   Q116: { severity: "warning", title: "Chart that is not ready" },
   Q117: { severity: "warning", title: "Add-on that waits for its grant" },
+  Q125: { severity: "error", title: "Bad option of the API server" },
+  Q126: { severity: "warning", title: "Issuer that lets everybody log in" },
+  Q127: { severity: "error", title: "Audit rule that Kubernetes refuses" },
+  Q128: { severity: "error", title: "Argument that the API server may not get" },
+  Q129: { severity: "warning", title: "Replica that cannot take options yet" },
 } as const satisfies Record<string, CodeEntry>;
 
 /** A code of the registry. */

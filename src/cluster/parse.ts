@@ -1,7 +1,7 @@
 import { clusterFile } from "./cluster-file.ts";
 import { type ClusterSpec, clusterSpec } from "./cluster-spec.ts";
 import { type Diagnostic, hasErrors } from "./diagnostic.ts";
-import { replicaRules } from "./file/control-plane.ts";
+import { controlPlane, replicaRules } from "./file/control-plane.ts";
 import { endpoint } from "./file/endpoint/endpoint.ts";
 import { etcd } from "./file/etcd.ts";
 import { network } from "./file/network.ts";
@@ -31,6 +31,7 @@ const rules: readonly Rule[] = [
     const votes = etcd?.topology !== "external" && !(etcd !== undefined && "nodes" in etcd);
     return inSection("controlPlane", replicaRules[votes ? "stacked" : "external"])(file);
   },
+  inSection("controlPlane", controlPlane.rules),
   inSection("etcd", etcd.rules),
   inSection("workers", workers.rules),
   inSection("network", network.rules),

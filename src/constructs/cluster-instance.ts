@@ -55,10 +55,11 @@ const sorts = {
     describe: addressDescription.replica,
     account: ({ serviceAccount }) => serviceAccount,
     role: (role) => role,
-    serving: (endpoint, { name, etcdServers, addOns, charts, lacks = [] }) => ({
+    serving: (endpoint, { name, etcdServers, apiServer, addOns, charts, lacks = [] }) => ({
       accessConfig: endpoint.accessConfig(name),
       metadata: {
         ...(etcdServers && { [metadataKey.etcdServers]: JSON.stringify(etcdServers) }),
+        ...(apiServer === undefined ? {} : { [metadataKey.apiServer]: literal(apiServer) }),
         ...(addOns === undefined ? {} : { [metadataKey.addOns]: literal(addOns) }),
         ...(charts === undefined ? {} : { [metadataKey.charts]: literal(charts) }),
         ...endpoint.metadata?.(name),

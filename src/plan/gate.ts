@@ -12,7 +12,7 @@ export const checks = [
   "member-votes",
   /** etcd has no member of the subject's name. */
   "member-absent",
-  /** The subject's API server answers ready. */
+  /** The subject's API server answers ready, with the options that it is told. */
   "api-ready",
   /** The certificate of the subject's API server is valid for all names that the file has. */
   "certificate-names",

@@ -9,6 +9,8 @@ export interface View {
   readonly servers: readonly string[];
   /** The etcd nodes that each replica is told of, by its name; none where etcd runs beside it. */
   readonly etcdServers: ReadonlyMap<string, readonly string[]>;
+  /** The options that each replica is told for its API server, by its name. Absent: none. */
+  readonly apiServers?: ReadonlyMap<string, string | undefined>;
   /** The add-ons that each replica is told to keep in the cluster, by its name. */
   readonly addOns: ReadonlyMap<string, readonly string[]>;
   /** The charts that replicas are told to keep in the cluster. Absent: none. */

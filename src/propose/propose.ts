@@ -12,6 +12,7 @@ import { missingAddOns } from "../probe/missing-add-ons.ts";
 import { missingCharts } from "../probe/missing-charts.ts";
 import { missingGrants } from "../probe/missing-grants.ts";
 import { missingNodes } from "../probe/missing-nodes.ts";
+import { missingOptions } from "../probe/missing-options.ts";
 import type { Snapshot } from "../probe/watch.ts";
 import type { Topology } from "../topology/topology.ts";
 import { detailPlan } from "./detail-plan.ts";
@@ -59,6 +60,8 @@ function fitting(
   const problems = livePreflight(change, observed, snapshot, toReplace(request));
   const already = change.diagnostics.filter(({ severity }) => severity === "error");
   if (problems.length > 0) return refusedPlan(change.cluster, observed, [...problems, ...already]);
-  const missing = [missingAddOns, missingCharts, missingNodes].flatMap((find) => find(change, observed, snapshot));
+  const missing = [missingAddOns, missingCharts, missingNodes, missingOptions].flatMap((find) =>
+    find(change, observed, snapshot),
+  );
   return { ...change, diagnostics: [...change.diagnostics, ...missing] };
 }

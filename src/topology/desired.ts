@@ -1,4 +1,5 @@
 import type { ClusterSpec, ReplicaSpec } from "../cluster/cluster-spec.ts";
+import { apiServerText } from "../cluster/file/api-server/api-server.ts";
 import { bootOf, fastestDisk } from "../cluster/file/boot.ts";
 import { chartsText } from "../cluster/file/charts/charts-text.ts";
 import { endpointShape } from "./endpoint/endpoint.ts";
@@ -26,10 +27,12 @@ export function desiredTopology(spec: ClusterSpec, startupScript: string, addOns
   const member = ({ machineType }: ReplicaSpec) => ({ etcdVersion, etcdDisk: etcdDisk(spec, machineType) });
   const server = addOns === undefined ? {} : { addOns };
   const { replicas } = spec.controlPlane;
+  const apiServer = apiServerText(spec.controlPlane.apiServer);
   return {
     settings: desiredSettings(spec),
     replicas: instances(replicas, (each) => ({
       ...server,
+      ...(apiServer === undefined ? {} : { apiServer }),
       ...(spec.addons.charts.length === 0 ? {} : { charts: chartsText(spec.addons.charts) }),
       ...(nodes === undefined ? member(each) : { etcdServers: etcdHosts(nodes) }),
     })),

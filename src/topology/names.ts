@@ -158,6 +158,8 @@ export const metadataKey = {
   etcdVersion: "quorate-etcd-version",
   /** Hosts of the etcd nodes, as JSON, on replicas whose etcd does not run beside them. */
   etcdServers: "quorate-etcd-servers",
+  /** Options of a replica's API server, as JSON. */
+  apiServer: "quorate-api-server",
   /** On a node of a pool: which one. */
   pool: "quorate-pool",
   /** On a node of a pool: labels and taints of its Node, as the kubelet takes them. */

@@ -103,6 +103,7 @@ function observeInstances(view: View, prefix: "replica" | "etcd"): readonly Inst
               etcdVersion: laterText(metadata, metadataKey.etcdVersion),
               etcdDisk: disk(disks.get(name) ?? new Attributes({})),
             }),
+        ...(metadata.has(metadataKey.apiServer) ? { apiServer: metadata.text(metadataKey.apiServer) } : {}),
         ...(metadata.has(metadataKey.addOns) ? { addOns: metadata.text(metadataKey.addOns) } : {}),
         ...(metadata.has(metadataKey.charts) ? { charts: metadata.text(metadataKey.charts) } : {}),
         running: !["TERMINATED", "STOPPED", "STOPPING", "SUSPENDED"].includes(instance.text("current_status")),

@@ -59,6 +59,8 @@ export const statusReport = z.object({
     .max(16)
     .readonly()
     .optional(),
+  /** The mark of the options that its API server runs with; null without any. Absent from reports of earlier versions. */
+  apiServer: name.nullish(),
   /** The add-ons that are in the cluster as it is told, and ready. Absent from reports of earlier versions. */
   addOns: names.optional(),
   /**

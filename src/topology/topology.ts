@@ -26,6 +26,8 @@ export interface Instance {
   readonly etcdDisk?: Disk;
   /** Hosts where its API server finds etcd, such as `prod-etcd-b.europe-west1-b`. Absent where etcd runs beside it. */
   readonly etcdServers?: readonly string[];
+  /** The cluster file's options for its API server, as JSON. Absent: none. */
+  readonly apiServer?: string;
   /** What it keeps in the cluster beside the control plane: manifests by add-on, as JSON. Absent: nothing. */
   readonly addOns?: string;
   /** The Helm charts that it keeps in the cluster, by name, as JSON. Absent: none. */

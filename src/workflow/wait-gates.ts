@@ -52,9 +52,10 @@ async function waitGate(gate: Gate, wait: GateWait, seen: Snapshot | undefined):
     const names = { extraSans: settings.endpoint.extraSans, internalAddress: hasInternalAddress(settings) };
     const servers = enrolled(topology, serving(topology));
     const etcdServers = new Map(topology.replicas.map((each) => [each.name, each.etcdServers ?? []]));
+    const apiServers = new Map(topology.replicas.map((each) => [each.name, each.apiServer]));
     const addOns = new Map(topology.replicas.map((each) => [each.name, addOnNames(each)]));
     const groups = new Map((topology.pools ?? []).flatMap(sizesOfGroups));
-    const kept = { addOns, charts: chartNames(topology.replicas) };
+    const kept = { apiServers, addOns, charts: chartNames(topology.replicas) };
     const reason = judge(gate, { members, servers, etcdServers, ...kept, groups, ...names, snapshot, waitedMs });
     const elapsedSeconds = waitedMs / 1000;
     if (reason === undefined) {

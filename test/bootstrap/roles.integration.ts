@@ -73,6 +73,7 @@ test.each(["init", "join"])(
         kubernetes_version: "1.36.3",
         etcd_version: "3.6.16",
         etcd_servers: [],
+        api_server: "",
         pool: "",
         node_labels: "",
         node_taints: "",

@@ -28,7 +28,7 @@ describe("each section has a remedy, and an example that draws its code", () => 
     const code = heading.slice(0, 4);
     expect(remedy).toBe(true);
     // Plans' refusals need more than a file.
-    if ((code >= "Q050" && code < "Q090") || ["Q094", "Q096", "Q101"].includes(code)) return;
+    if ((code >= "Q050" && code < "Q090") || ["Q094", "Q096", "Q101", "Q129"].includes(code)) return;
     // Too long for a page; a live cluster.
     if (code === "Q113" || code === "Q116") return;
     expect(example).toBeDefined();

@@ -20,7 +20,7 @@ test.each(parts)("$path shows a cluster file, or a part of one, that is valid", 
   expect(parseClusterFile(validFileOver(text), path).diagnostics).toEqual([]);
 });
 
-test("docs/cluster-file.md lists exactly the keys of the examples, of a chart, and two that few need", () => {
+test("docs/cluster-file.md lists exactly the keys of the examples, of a chart, of API servers, and two that few need", () => {
   const [keys = ""] = readFileSync("docs/cluster-file.md", "utf8").split("<!-- /keys -->");
   const listed = keys.split("\n### ").flatMap((section) => {
     const path = /^[a-z][A-Za-z.]*$/m.exec(section.split("\n")[0] ?? "")?.[0];
@@ -36,8 +36,14 @@ test("docs/cluster-file.md lists exactly the keys of the examples, of a chart, a
   const used = examples.flatMap((path) => keysOf(parse(readFileSync(path, "utf8"))));
   // Examples can be applied as they are, and nobody has tried a public chart yet.
   const charts = keysOf(parse(chartsPart({})));
+  const options = [
+    ...parts.filter(({ path }) => path === "docs/api-server.md").flatMap(({ text }) => keysOf(parse(text))),
+    ...["authentication.issuers", "audit.webhook"].map(
+      (key) => `spec.controlPlane.apiServer.${key}.certificateAuthority`,
+    ),
+  ];
   expect(new Set(listed)).toEqual(
-    new Set([...used, ...charts, "spec.terraform.backend.path", "spec.etcd.nodes.machineType"]),
+    new Set([...used, ...charts, ...options, "spec.terraform.backend.path", "spec.etcd.nodes.machineType"]),
   );
 });
 
@@ -45,7 +51,7 @@ test("docs/cluster-file.md lists exactly the keys of the examples, of a chart, a
 function keysOf(value: unknown, path: readonly string[] = []): string[] {
   if (Array.isArray(value)) return value.flatMap((entry) => keysOf(entry, path));
   if (typeof value !== "object" || value === null) return [];
-  // Labels have names that people choose.
-  if (path.at(-1) === "labels") return [];
+  // These have names that people choose.
+  if (["labels", "requiredClaims", "extraArgs"].includes(path.at(-1) ?? "")) return [];
   return Object.entries(value).flatMap(([key, inner]) => [[...path, key].join("."), ...keysOf(inner, [...path, key])]);
 }

@@ -26,8 +26,10 @@ test("every mapping is closed, and every field has a title and a description for
   for (const node of everySchema(schema)) {
     // Only a chart knows its values.
     if (node["title"] === "Values") continue;
-    // Labels have names that people choose.
-    const others = node["title"] === "Labels" ? expect.objectContaining({ type: "string" }) : false;
+    // These have names that people choose.
+    const others = ["Labels", "Required claims", "Extra arguments"].includes(String(node["title"]))
+      ? expect.objectContaining({ type: "string" })
+      : false;
     if (node["type"] === "object") expect(node).toHaveProperty("additionalProperties", others);
     else expect(node).toMatchObject({ title: expect.any(String), description: expect.any(String) });
   }

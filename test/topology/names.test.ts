@@ -116,6 +116,7 @@ test("names on GCE and keys of metadata stay the same for ever", () => {
     kubernetesVersion: "quorate-kubernetes-version",
     etcdVersion: "quorate-etcd-version",
     etcdServers: "quorate-etcd-servers",
+    apiServer: "quorate-api-server",
     image: "quorate-image",
     startupScript: "startup-script",
     markedForReplacement: "quorate-renew",

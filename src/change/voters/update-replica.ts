@@ -2,7 +2,8 @@ import { quorum } from "../../cluster/quorum.ts";
 import type { Gate } from "../../plan/gate.ts";
 import { type Refusal, refusal } from "../../plan/refusal.ts";
 import type { EndpointEffect } from "../../plan/step.ts";
-import { changed, enrolled, type Fleet } from "../../topology/fleet.ts";
+import { withOptions } from "../../topology/api-server.ts";
+import { changedAll, enrolled, type Fleet } from "../../topology/fleet.ts";
 import type { Instance } from "../../topology/topology.ts";
 import { drain, endpointSteps } from "../endpoint/endpoint-steps.ts";
 import {
@@ -15,6 +16,7 @@ import {
   restarting,
   type Situation,
 } from "../situation.ts";
+import { getsOptions, optionsWork } from "./api-options.ts";
 import { bringBack } from "./lost-quorum.ts";
 
 /** Starts a replica that is stopped: by somebody's hand, or because a restart was torn apart. */
@@ -26,8 +28,15 @@ export function startStopped(situation: Situation, fleet: Fleet): Proposal | und
 /** The next replica that has to be stopped for a change while the others go on (R12): drained, then restarted. */
 export function restartSafely(situation: Situation, fleet: Fleet): Proposal | undefined {
   const able = restarting(situation, fleet).filter(({ name }) => isSpareable(situation, fleet, name));
+  const { current } = situation;
+  // Other options are tried where the last ones may have failed, and not on one more.
+  const due = able.filter((each) => getsOptions(situation, fleet, each));
+  const out =
+    due.find((each) => isIdle(situation, each)) ??
+    due.find((each) => !endpointSteps(current).reaches(current.endpoint, each));
   // Nobody waits for a dead replica before the others know the etcd nodes.
-  const replica = able.find(({ name }) => fleet.votes || healthyServers(situation, [name]).length > 0) ?? able[0];
+  const replica =
+    out ?? able.find(({ name }) => fleet.votes || healthyServers(situation, [name]).length > 0) ?? able[0];
   if (replica === undefined) return undefined;
   return drain(situation, fleet, replica) ?? updateReplica(situation, fleet, replica);
 }
@@ -63,10 +72,33 @@ export function restartIdle(situation: Situation, fleet: Fleet): Proposal | unde
   return idle && updateReplica(situation, fleet, idle);
 }
 
+/**
+ * Gives other options to an API server that is down, where a restart would be refused: its options may be the cause. etcd runs on, so
+ * this needs no quorum and no consent to an outage.
+ */
+export function mendOptions(situation: Situation, fleet: Fleet): Proposal | undefined {
+  const down = restarting(situation, fleet).find(
+    (each) =>
+      each.running &&
+      getsOptions(situation, fleet, each) &&
+      isIdle(situation, each) &&
+      !isSpareable(situation, fleet, each.name),
+  );
+  if (down === undefined) return undefined;
+  return {
+    ...updateReplica(situation, fleet, down, down.machineType),
+    endpoint: { interruption: "none", reason: "the replica does not serve the API now" },
+    gates: [{ when: "after", check: "api-ready", subject: down.name }],
+  };
+}
+
 /** What a restart is for, as the subject of a sentence. */
-function changes({ target }: Situation, fleet: Fleet, { name, machineType }: Instance): string {
-  const machine = named(target, fleet, name).machineType !== machineType;
-  return machine ? `Changing the machine type of ${name}` : `Telling ${name} of other etcd nodes`;
+function changes({ target }: Situation, fleet: Fleet, { name, machineType, apiServer }: Instance): string {
+  const wanted = named(target, fleet, name);
+  if (wanted.machineType !== machineType) return `Changing the machine type of ${name}`;
+  return wanted.apiServer === apiServer
+    ? `Telling ${name} of other etcd nodes`
+    : `Giving ${name} other API server options`;
 }
 
 function refusalToRestart(situation: Situation, fleet: Fleet, name: string): Refusal {
@@ -77,10 +109,16 @@ function refusalToRestart(situation: Situation, fleet: Fleet, name: string): Ref
   const reason = fleet.votes
     ? `the others would not be a quorum of ${members.length} voters`
     : "nobody would serve the API";
+  const remedy = decides ? `Replace ${names} first with \`quorate replace\`, or repair it` : bringBack(down);
+  const failed = optionsWork(situation, fleet, named(situation.current, fleet, name)).find(({ subject }) =>
+    down.includes(subject),
+  );
   return refusal(
     "Q053",
     `${name} cannot be restarted while ${names} is not healthy: ${reason}`,
-    decides ? `Replace ${names} first with \`quorate replace\`, or repair it` : bringBack(down),
+    failed
+      ? `If ${failed.subject} does not start with its new options, correct or revert spec.controlPlane.apiServer. Otherwise, repair it`
+      : remedy,
   );
 }
 
@@ -92,30 +130,44 @@ function downBeside(situation: Situation, fleet: Fleet, name: string): string[] 
 }
 
 /** Stops an instance, or its API server, and starts it again as it is wanted; its data disk stays. */
-function updateReplica(situation: Situation, fleet: Fleet, replica: Instance): Proposal {
+function updateReplica(
+  situation: Situation,
+  fleet: Fleet,
+  replica: Instance,
+  machineType = named(situation.target, fleet, replica.name).machineType,
+): Proposal {
   const { current, target } = situation;
   const { name } = replica;
-  const { machineType, etcdServers } = named(target, fleet, name);
+  const { etcdServers, apiServer } = named(target, fleet, name);
+  const updated = {
+    ...withOptions(replica, apiServer),
+    machineType,
+    running: true,
+    ...(etcdServers && { etcdServers }),
+  };
   const safe = !replica.running || isSpareable(situation, fleet, name);
   return {
     kind: `update-${fleet.instance}`,
     subject: name,
-    title: titleFor(replica, machineType),
+    title: titleFor(replica, updated),
     before: current,
-    after: changed(current, fleet, name, { machineType, running: true, ...(etcdServers && { etcdServers }) }),
+    after: changedAll(current, (each) => (each.name === name ? updated : each)),
     endpoint:
       !safe && !fleet.votes && isIdle(situation, replica)
         ? { interruption: "none", reason: "the replica does not serve the API now" }
         : effect(situation, fleet, replica, safe),
-    gates: runsAgain(situation, fleet, name),
+    gates: [...optionsWork(situation, fleet, replica), ...runsAgain(situation, fleet, name)],
   };
 }
 
-function titleFor({ name, machineType: was, running }: Instance, machineType: string): string {
+function titleFor(
+  { name, machineType: was, apiServer: had, running }: Instance,
+  { machineType, apiServer }: Instance,
+): string {
   if (!running) return `Start ${name}, which is stopped`;
   return was === machineType
-    ? `Restart the API server of ${name} with the etcd nodes that there are now`
-    : `Restart ${name} as ${machineType} (it is ${was})`;
+    ? `Restart the API server of ${name} with ${had === apiServer ? "the etcd nodes that there are now" : "other options"}`
+    : `Restart ${name} as ${machineType} (it is ${was})${had === apiServer ? "" : ", with other API server options"}`;
 }
 
 /**
@@ -138,10 +190,12 @@ function runsAgain(situation: Situation, fleet: Fleet, name: string): Gate[] {
   ];
 }
 
-function effect({ current }: Situation, fleet: Fleet, replica: Instance, safe: boolean): EndpointEffect {
+function effect({ current, target }: Situation, fleet: Fleet, replica: Instance, safe: boolean): EndpointEffect {
   if (safe && fleet.serves) return endpointSteps(current).whileDown(current.endpoint, replica);
   if (safe) return { interruption: "none", reason: "the other etcd nodes are a quorum" };
   const { name } = replica;
+  if (fleet.votes && named(target, fleet, name).machineType === replica.machineType)
+    return { interruption: "outage", reason: `the API server of ${name} restarts while clients use it` };
   const reason = fleet.votes
     ? `etcd has no quorum while ${name} restarts`
     : `nobody serves the API while ${name} restarts`;

@@ -2,6 +2,7 @@ import * as z from "zod";
 import type { Code } from "../codes.ts";
 import type { Problem } from "../problem.ts";
 import { quorum, tolerance } from "../quorum.ts";
+import { apiServer, below } from "./api-server/api-server.ts";
 import { machineType, named } from "./fields.ts";
 import { replicaName, zoneName } from "./names.ts";
 import type { Section, SectionRule } from "./section.ts";
@@ -35,6 +36,7 @@ const schema = z
       minItems: 1,
       maxItems: 7,
     }),
+    apiServer: apiServer.schema.optional(),
   })
   .meta({ title: "Control plane", description: "The replicas of the control plane." });
 
@@ -74,8 +76,10 @@ const serverCount: Rule = ({ replicas }) => {
   return [{ path: ["replicas"], problem }];
 };
 
+const options: Rule = (section) => below(["apiServer"], apiServer.rules, section.apiServer);
+
 /** The replicas of the control plane. */
-export const controlPlane = { schema, rules: [] } satisfies Section<typeof schema>;
+export const controlPlane = { schema, rules: [options] } satisfies Section<typeof schema>;
 
 /** The rules about the replicas, by where etcd runs. */
 export const replicaRules = {

@@ -100,7 +100,7 @@ function power(world: World, machine: Machine): void {
     reportedAt: 0,
     idleSince: isBalanced(machine) ? null : (old?.idleSince ?? now),
     waitsFor: "",
-    startedWith: machine.metadata[metadataKey.etcdServers],
+    startedWith: argumentsOf(machine),
   });
 }
 
@@ -124,10 +124,15 @@ function isOver(world: World, machine: Machine, { bootMs }: SimulationTimes): bo
   return world.now() - (world.replicas.get(machine.id)?.since ?? 0) >= bootMs;
 }
 
-/** An API server that is told of other etcd nodes starts again with these. Nobody is served meanwhile. */
+/** What an API server reads only when it starts. */
+function argumentsOf({ metadata }: Machine): string | undefined {
+  return [metadata[metadataKey.etcdServers], metadata[metadataKey.apiServer]].join("") || undefined;
+}
+
+/** An API server that is told of other etcd nodes or options starts again with these. Nobody is served meanwhile. */
 function restartApi(world: World, machine: Machine): void {
   const replica = world.replicas.get(machine.id);
-  const startedWith = machine.metadata[metadataKey.etcdServers];
+  const startedWith = argumentsOf(machine);
   if (replica === undefined || replica.startedWith === startedWith) return;
   world.replicas.set(machine.id, { ...replica, startedWith });
   if (replica.phase === "running") world.enter(machine, "restarting");

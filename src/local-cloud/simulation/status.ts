@@ -1,4 +1,5 @@
-import { groupName } from "../../topology/names.ts";
+import { optionsMark } from "../../topology/api-server.ts";
+import { groupName, metadataKey } from "../../topology/names.ts";
 import type { StatusReport } from "../../topology/status-report.ts";
 import type { Machine } from "../driver.ts";
 import { type Alive, type Etcd, learners, type Member, voters } from "./etcd.ts";
@@ -27,6 +28,7 @@ export function statusReport(
     drained,
     reached: replica.idleSince === null,
     apiReady: serves,
+    apiServer: optionsMark(machine.metadata[metadataKey.apiServer]),
     acceptsEndpoint: true,
     unreachable: member !== undefined && member.id === etcd.leader ? silentVoters(etcd, world.alive(key)) : [],
     // As of a new cluster: kubeadm issues certificates for a year when a replica starts its member.

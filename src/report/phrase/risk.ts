@@ -5,6 +5,7 @@ import { isBegun } from "../../topology/observe-begun.ts";
 import type { Topology } from "../../topology/topology.ts";
 import { lostAddress, widenedAccess } from "../risk/access.ts";
 import { lostAddOns } from "../risk/add-ons.ts";
+import { changedOptions } from "../risk/api-server.ts";
 import { changedCharts } from "../risk/charts.ts";
 import { deletedDisks, disksOf } from "../risk/data.ts";
 import { type KindEntry, type RiskKind, riskKinds, type Stake } from "../risk/kind.ts";
@@ -90,6 +91,7 @@ function stakes(plan: Plan): readonly Stake[] {
   return [
     ...interruptions(steps),
     ...widenedAccess(from, to),
+    ...changedOptions(from, to),
     ...changedCharts(from, to),
     ...(from === null
       ? []

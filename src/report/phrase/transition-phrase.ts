@@ -82,7 +82,9 @@ function restartPhrases(to: Topology, steps: readonly DetailedStep[]): string[] 
       );
       if (was?.running !== true || is === undefined) return { name: subject, noun, how: ["start", ""] as const };
       const isTold = was.machineType === is.machineType;
-      const how = isTold ? (["tell", " of the etcd nodes"] as const) : (["restart", ` as ${is.machineType}`] as const);
+      const news =
+        was.apiServer === is.apiServer ? ["tell", " of the etcd nodes"] : ["give", " other API server options"];
+      const how = isTold ? news : (["restart", ` as ${is.machineType}`] as const);
       return { name: subject, noun, how };
     });
   return [...Map.groupBy(restarts, ({ how, noun }) => [...how, noun].join("…"))].map(([key, group]) => {

@@ -22,6 +22,11 @@ export const riskKinds = {
     ending: "but refuse all other changes",
   },
   lostChart: { level: "danger", does: ["loses a chart", "lose a chart"], ending: "which can delete data" },
+  login: {
+    level: "caution",
+    does: ["changes who may log in", "change who may log in"],
+    ending: "which changes who may log in",
+  },
   interruption: {
     level: "caution",
     does: ["has a brief interruption", "have a brief interruption"],
@@ -38,6 +43,7 @@ export const riskKinds = {
   addOn: { level: "danger", does: ["loses an add-on", "lose an add-on"] },
   nodes: { level: "caution", does: ["deletes nodes", "delete nodes"] },
   chart: { level: "caution", does: ["runs a chart as cluster-admin", "run a chart as cluster-admin"] },
+  audit: { level: "caution", does: ["changes its audit log", "change their audit logs"] },
   closing: { level: "caution", does: ["closes what was open", "close what was open"] },
   protection: { level: "caution", does: ["loses deletion protection", "lose deletion protection"] },
   restart: { level: "caution", does: ["restarts replicas", "restart replicas"] },

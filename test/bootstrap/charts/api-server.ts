@@ -19,8 +19,11 @@ export async function until(holds: () => Promise<boolean> | boolean): Promise<vo
   }
 }
 
-/** A real API server and its etcd on a loopback address of their own, without controllers. `folder` has keys and a kubeconfig. */
-export async function startApiServer(programs: string) {
+/**
+ * A real API server and its etcd on a loopback address of their own, without controllers. `folder` has keys and a kubeconfig.
+ * `more` answers more arguments, once these are there.
+ */
+export async function startApiServer(programs: string, more?: (folder: string, host: string) => Promise<string[]>) {
   const folder = await mkdtemp(join(tmpdir(), "quorate-charts-"));
   const host = `127.${randomInt(1, 255)}.${randomInt(255)}.20`;
   const [url, etcd] = [`https://${host}:6443`, `http://${host}:2379`];
@@ -29,8 +32,11 @@ export async function startApiServer(programs: string) {
   const tls = { ca: read("ca.crt"), cert: read("server.crt"), key: read("server.key") };
   await writeFile(join(folder, "kubeconfig"), kubeconfig(url), { mode: 0o600 });
 
-  const run = (program: string, options: Readonly<Record<string, string>>) => {
-    const args = Object.entries(options).map(([name, value]) => `--${name}=${value}`);
+  const added = await more?.(folder, host);
+  const run = (program: string, options: Readonly<Record<string, string>>, last: readonly string[] = []) => {
+    const args = Object.entries(options)
+      .map(([name, value]) => `--${name}=${value}`)
+      .concat(last);
     return spawn("setpriv", ["--pdeathsig=KILL", join(programs, program), ...args], { cwd: folder, stdio: "ignore" });
   };
   const children = [
@@ -39,17 +45,21 @@ export async function startApiServer(programs: string) {
       "advertise-client-urls": etcd,
       "listen-peer-urls": `http://${host}:2380`,
     }),
-    run("kube-apiserver", {
-      "etcd-servers": etcd,
-      "bind-address": host,
-      "advertise-address": "192.0.2.1",
-      "client-ca-file": "ca.crt",
-      "tls-cert-file": "server.crt",
-      "tls-private-key-file": "server.key",
-      "service-account-issuer": url,
-      "service-account-key-file": "server.crt",
-      "service-account-signing-key-file": "server.key",
-    }),
+    run(
+      "kube-apiserver",
+      {
+        "etcd-servers": etcd,
+        "bind-address": host,
+        "advertise-address": "192.0.2.1",
+        "client-ca-file": "ca.crt",
+        "tls-cert-file": "server.crt",
+        "tls-private-key-file": "server.key",
+        "service-account-issuer": url,
+        "service-account-key-file": "server.crt",
+        "service-account-signing-key-file": "server.key",
+      },
+      added,
+    ),
   ];
   const ended = Promise.all(children.map((child) => once(child, "exit")));
 

@@ -19,6 +19,8 @@ export interface Wanted {
   readonly etcdDiskGb?: number;
   readonly acceptTwoReplicas?: boolean;
   readonly acceptOutage?: boolean;
+  /** Options of the API servers, as in the file. */
+  readonly apiServer?: object;
   readonly loadBalancer?: "whenReplicated" | "always";
   /** Whether only the network reaches the endpoint. */
   readonly internal?: boolean;
@@ -66,6 +68,7 @@ export function clusterText(wanted: Wanted): string {
         machineType,
         acceptTwoReplicas,
         acceptOutage,
+        apiServer: wanted.apiServer,
         replicas: names.map((each, i) => ({ name: each, zone: `${region}-${zones[i]}` })),
       },
       endpoint: { ...endpointOf(wanted), extraSans: wanted.extraSans },

@@ -1,5 +1,6 @@
 import { describe, expect, test } from "@jest/globals";
 import type { ClusterSpec } from "../../../src/cluster/cluster-spec.ts";
+import { apiServer } from "../../../src/cluster/file/api-server/api-server.ts";
 import { desiredControlPlane } from "../../../src/constructs/desired.ts";
 import type { Plan } from "../../../src/plan/plan.ts";
 import type { ChangeRequest } from "../../../src/plan/request.ts";
@@ -8,6 +9,7 @@ import { propose } from "../../../src/propose/propose.ts";
 import { headlineOf, planRisks, verdictOf } from "../../../src/report/phrase/risk.ts";
 import type { RiskKind } from "../../../src/report/risk/kind.ts";
 import type { Topology } from "../../../src/topology/topology.ts";
+import { staff } from "../../kit/cluster/api-server-fixture.ts";
 import { chartSpec, withCharts } from "../../kit/cluster/chart-fixture.ts";
 import { poolSpec, specOf } from "../../kit/cluster/cluster-fixture.ts";
 
@@ -33,6 +35,10 @@ function allowing(allowedCidrs: readonly string[], spec = three): ClusterSpec {
 
 function withNodes(size: number): ClusterSpec {
   return { ...three, workers: [poolSpec("general", { zones: ["europe-west1-b"], size })] };
+}
+
+function withOptions(options: object): ClusterSpec {
+  return { ...three, controlPlane: { ...three.controlPlane, apiServer: apiServer.schema.parse(options) } };
 }
 
 function earlier(topology: Topology): Topology {
@@ -104,6 +110,14 @@ const cases = {
   chart: [
     () => change(three, withCharts(three, chartSpec())),
     "caution: Runs chart shop (oci://charts.example.com/shop 1.0.0) with the rights of cluster-admin",
+  ],
+  login: [
+    () => change(withOptions({ authentication: { issuers: [staff] } }), three),
+    "caution: Locks out the users of https://login.example.com",
+  ],
+  audit: [
+    () => change(three, withOptions({ audit: { rules: [{ level: "None" }] } })),
+    "caution: Changes what the audit log records",
   ],
   closing: [
     () => propose({ spec: three, observed: earlier(desiredControlPlane(three)), basis: "state" }),

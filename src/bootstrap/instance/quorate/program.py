@@ -64,6 +64,18 @@ def end(name: str, patience: float = 30):
         os.kill(process, signal.SIGKILL)
 
 
+def command_lines(name: str):
+    """The words that each program of this name was started with."""
+    for path in glob.glob("/proc/[0-9]*/cmdline"):
+        try:
+            words = read_existing(path).split("\0")
+        except (OSError, ValueError):
+            # It has ended meanwhile, or is some other program, whose words are no text.
+            continue
+        if os.path.basename(words[0]) == name:
+            yield words
+
+
 def _processes(name: str):
     found = {path: read_file(path) for path in glob.glob("/proc/[0-9]*/comm")}
     return [int(path.split("/")[2]) for path, text in found.items() if text == f"{name}\n"]

@@ -36,6 +36,8 @@ class Settings:
     etcd_version: str
     # Hosts where its API server finds etcd, each as NAME.ZONE; none where that runs beside it.
     etcd_servers: tuple[str, ...] = ()
+    # The cluster file's options for its API server, as JSON; empty where there are none.
+    api_server: str = ""
     # Of which pool it is a node; empty where it is of none.
     pool: str = ""
     # What its Node gets beside Quorate's own, as the kubelet takes them.
@@ -91,6 +93,11 @@ def read_announced():
     return parse_announced(metadata.read("instance/attributes/quorate-members"))
 
 
+def read_add_ons():
+    """The manifests that this replica is told of now, by add-on. OSError, ValueError."""
+    return json.loads(_optional("instance/attributes/quorate-addons") or "{}")
+
+
 def _optional(path: str):
     """A value that may not be there; empty then. OSError."""
     try:
@@ -125,6 +132,7 @@ def current_settings():
         kubernetes_version=metadata.read("instance/attributes/quorate-kubernetes-version"),
         etcd_version=_optional("instance/attributes/quorate-etcd-version"),
         etcd_servers=tuple(json.loads(_optional("instance/attributes/quorate-etcd-servers") or "[]")),
+        api_server=_optional("instance/attributes/quorate-api-server"),
         pool=pool,
         node_labels=_optional("instance/attributes/quorate-node-labels") if pool else "",
         node_taints=_optional("instance/attributes/quorate-node-taints") if pool else "",

@@ -3,6 +3,10 @@ const fragile = /[$%#&](?=\{)|[^ -~]/g;
 
 /** Charts as replicas are told of them: JSON in ASCII, by their names, in the order of the file. */
 export function chartsText(charts: readonly { readonly name?: string | undefined }[]): string {
-  const json = JSON.stringify(Object.fromEntries(charts.map(({ name, ...chart }) => [name, chart])));
-  return json.replace(fragile, (sign) => `\\u${sign.charCodeAt(0).toString(16).padStart(4, "0")}`);
+  return asciiJson(Object.fromEntries(charts.map(({ name, ...chart }) => [name, chart])));
+}
+
+/** JSON that arrives in the metadata of an instance byte for byte. */
+export function asciiJson(value: object): string {
+  return JSON.stringify(value).replace(fragile, (sign) => `\\u${sign.charCodeAt(0).toString(16).padStart(4, "0")}`);
 }

@@ -24,6 +24,7 @@ def report(
     disk_percent: int | None = None,
     extra_sans: Iterable[str] = (),
     etcd_servers: Iterable[str] = (),
+    api_server: str | None = None,
     add_ons: Iterable[str] = (),
     granted: list[str] | None = None,
     charts: dict[str, Any] | None = None,
@@ -36,7 +37,7 @@ def report(
     `extra_sans`: names that the cluster's file adds, and for which the API server answers. `etcd_servers`: hosts of the etcd nodes
     that it was started with. `add_ons`: those that are in the cluster as it is told, and ready. `nodes`: how many nodes of each group
     are ready; None: not known. `draining`: of each group of nodes that this replica drains, how many nodes still have pods, and which
-    pods do not go. `granted`: the add-ons that Google accepts.
+    pods do not go. `granted`: the add-ons that Google accepts. `api_server`: the mark of the options that it runs with.
     """
     return {
         "name": name,
@@ -55,6 +56,7 @@ def report(
         "dataBytes": view["data_bytes"],
         "extraSans": list(extra_sans),
         "etcdServers": sorted(etcd_servers),
+        "apiServer": api_server,
         "addOns": list(add_ons),
         "granted": granted,
         "charts": charts,

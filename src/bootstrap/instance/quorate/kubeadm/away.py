@@ -1,6 +1,5 @@
 """etcd on nodes of its own, as a replica sees it: a client with a certificate, which follows the list of nodes."""
 
-import glob
 import os
 import re
 from collections.abc import Callable
@@ -10,16 +9,15 @@ from quorate.etcd.client import Etcd
 from quorate.etcd.identity import Identity, claim_boot_disk
 from quorate.journal import Wait, say
 from quorate.kubeadm.commands import answer, command
-from quorate.kubeadm.configuration import etcd_urls, local_etcd, node_documents
+from quorate.kubeadm.configuration import API_SERVER, etcd_urls, local_etcd, node_documents
 from quorate.kubeadm.renewal import attempt
-from quorate.program import ProgramFailed, read_existing, read_file, write_file
+from quorate.program import ProgramFailed, command_lines, read_existing, read_file, write_file
 from quorate.secret_manager import Secrets
 from quorate.settings import Settings, current_settings
 from quorate.tls import PKI, expires_within
 
 CERTIFICATES = ()
 _CERTIFICATE = "apiserver-etcd-client"
-_API_SERVER = "/etc/kubernetes/manifests/kube-apiserver.yaml"
 _MARGIN_DAYS = 90
 
 
@@ -68,13 +66,13 @@ def settle(settings: Settings):
 
 def follow(settings: Settings):
     """Lets the API server know the etcd nodes that there are now: kubeadm goes by those of the cluster's first day."""
-    text = read_file(_API_SERVER)
+    text = read_file(API_SERVER)
     if text is None:
         return
     changed = re.sub(r"--etcd-servers=\S*", f"--etcd-servers={','.join(etcd_urls(settings))}", text)
     if changed != text:
         say(f"the API server gets to know the etcd nodes {', '.join(settings.etcd_servers)}")
-        write_file(_API_SERVER, changed)
+        write_file(API_SERVER, changed)
 
 
 def issue_certificate(settings: Settings):
@@ -91,11 +89,9 @@ def issue_certificate(settings: Settings):
 
 def servers_in_use(settings: Settings):
     """Hosts of the etcd nodes that the API server which runs now was started with."""
-    for path in glob.glob("/proc/[0-9]*/cmdline"):
-        words = (_read(path) or "").split("\0")
-        if os.path.basename(words[0]) == "kube-apiserver":
-            urls = next((word for word in words if word.startswith("--etcd-servers=")), "")
-            return re.findall(rf"//([^/,]+)\.c\.{re.escape(settings.project)}\.internal:", urls)
+    for words in command_lines("kube-apiserver"):
+        urls = next((word for word in words if word.startswith("--etcd-servers=")), "")
+        return re.findall(rf"//([^/,]+)\.c\.{re.escape(settings.project)}\.internal:", urls)
     return []
 
 
@@ -113,11 +109,3 @@ def _says(node: Etcd, question: Callable[[Etcd], bool]):
 def _remove(path: str):
     if os.path.exists(path):
         os.remove(path)
-
-
-def _read(path: str):
-    try:
-        return read_file(path)
-    except OSError:
-        # It has ended meanwhile.
-        return None

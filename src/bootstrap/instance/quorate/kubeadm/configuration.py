@@ -13,6 +13,9 @@ ADMIN = "/etc/kubernetes/admin.conf"
 # What the API server encrypts at rest, and how.
 ENCRYPTION = f"{PKI}/encryption.json"
 POLICIES = "/etc/kubernetes/quorate"
+API_SERVER = "/etc/kubernetes/manifests/kube-apiserver.yaml"
+# What is each replica's own, and so not in the configuration that the cluster keeps (api_options.py).
+REPLICA_PATCHES = "/var/lib/quorate/replica-patches"
 # How the kubelet of a node of a pool differs from those of replicas: workloads need the time to end that etcd needs there.
 NODE_PATCHES = "/var/lib/quorate/patches"
 NODE_KUBELET = {"shutdownGracePeriodCriticalPods": "15s"}
@@ -41,6 +44,7 @@ def init_documents(settings: Settings, etcd_token: str, endpoint: str, extra_san
             "bootstrapTokens": [{"ttl": "10m0s"}],
             "localAPIEndpoint": _local_endpoint(settings),
             "nodeRegistration": _registration(settings),
+            "patches": {"directory": REPLICA_PATCHES},
             "timeouts": _TIMEOUTS,
         },
         cluster_configuration(settings, etcd_token, endpoint, extra_sans),
@@ -71,6 +75,7 @@ def join_documents(settings: Settings):
             "discovery": {"file": {"kubeConfigPath": ADMIN}},
             "controlPlane": {"localAPIEndpoint": _local_endpoint(settings)},
             "nodeRegistration": _registration(settings),
+            "patches": {"directory": REPLICA_PATCHES},
             "timeouts": _TIMEOUTS,
         }
     ]

@@ -23,6 +23,7 @@ class Agent(ServingLoop):
 
     def _turn(self):
         drained, serving = self._look()
+        options = self._keep_options()
         # kubeadm writes it before the API server runs.
         begun = os.path.exists(ADMIN)
         ready = begun and tls.is_ready("127.0.0.1", self._settings.port)
@@ -33,6 +34,7 @@ class Agent(ServingLoop):
             reached=serving,
             accepts_endpoint=self._traffic.accepted,
             api_ready=ready,
+            api_server=options,
             certificate_days=self._try("certificates", lambda: days_left(time.time())) if begun else None,
             extra_sans=self._names(ready),
             granted=self._granted,

@@ -14,6 +14,7 @@ from quorate.etcd.identity import is_etcd_settled
 from quorate.etcd.leader import Leader
 from quorate.kubeadm.place import place_of_etcd
 from quorate.journal import Halt, say
+from quorate.kubeadm import api_options
 from quorate.kubeadm.initialise import initialise
 from quorate.kubeadm.join import join
 from quorate.kubeadm.renewal import days_left, renew_at_boot, renew_certificates
@@ -35,6 +36,7 @@ def boot(settings: Settings):
     if identity.phase == "member":
         _guard_member()
     else:
+        api_options.follow(settings)
         packages.install(settings.kubernetes_version, endpoint_of(settings).PACKAGES)
         guard_metadata()
     let_the_kubelet_start()
@@ -74,6 +76,7 @@ class Agent(ServingLoop):
 
     def _turn(self):
         drained, serving = self._look()
+        options = self._keep_options()
         local = member_at("127.0.0.1") if os.path.exists(_CERTIFICATE) and is_etcd_settled() else None
         view = (self._try("etcd", lambda: status.look(local)) if local else None) or status.ABSENT
         ready = local is not None and tls.is_ready("127.0.0.1", self._settings.port)
@@ -84,6 +87,7 @@ class Agent(ServingLoop):
             reached=serving,
             accepts_endpoint=self._traffic.accepted,
             api_ready=ready,
+            api_server=options,
             unreachable=self._leader.unreachable,
             certificate_days=self._try("certificates", lambda: days_left(time.time())) if local else None,
             disk_percent=self._try("data disk", disk.percent_used),

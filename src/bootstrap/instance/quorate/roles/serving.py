@@ -17,7 +17,7 @@ from quorate.agent.pool_nodes import PoolNodes
 from quorate.endpoint.traffic import Traffic
 from quorate.etcd.client import Member
 from quorate.journal import say
-from quorate.kubeadm import api_certificate
+from quorate.kubeadm import api_certificate, api_options
 from quorate.kubeadm.commands import Kubeadm
 from quorate.kubeadm.configuration import ADMIN
 from quorate.kubeadm.workers import ADD_ON, Workers
@@ -62,6 +62,14 @@ class ServingLoop(Loop):
             raise SystemExit("the cluster's settings have changed")
         self._try("metadata guard", guard_metadata)
         return self._traffic.look()
+
+    def _keep_options(self):
+        """
+        Gives the API server its options, also where it is down, and answers the mark of those that it runs with. Ask afterwards whether
+        it is ready: else the old process might answer for a new one that fails.
+        """
+        self._try("options of the API server", lambda: api_options.follow(self._settings))
+        return api_options.in_use(self._settings)
 
     def _names(self, ready: bool):
         """Those of the file's names for which the API server answers."""

@@ -1,0 +1,28 @@
+import type * as z from "zod";
+import { text } from "../fields.ts";
+
+/** Text of one form. The message does not repeat it: it may have a password or a key in it. */
+export function formed(pattern: RegExp, what: string, remedy: string, meta: z.core.GlobalMeta) {
+  const problem = { code: "Q125", message: `This is not ${what}`, remedy } as const;
+  return text((value) => (pattern.test(value) ? undefined : problem), { pattern: pattern.source, ...meta });
+}
+
+/** Where API servers call somebody. */
+export function httpsUrl(description: string, example: string) {
+  return formed(
+    /^https:\/\/[a-z0-9][a-z0-9.-]{0,252}(:[0-9]{1,5})?(\/[\w./~-]{0,255})?$/,
+    "an address that API servers may call",
+    "Write https://HOST/PATH, without a user, a password or a query",
+    { title: "URL", description, examples: [example] },
+  );
+}
+
+/** What API servers know that one by. */
+export function certificateAuthority() {
+  return formed(
+    /^(-----BEGIN CERTIFICATE-----\n[A-Za-z0-9+/=\n]+\n-----END CERTIFICATE-----(\n+|$))+$/,
+    "a list of certificates",
+    "Write | and below it the CA's certificates as PEM, without any key",
+    { title: "Certificate authority", description: "Certificates of its CA, as PEM. Default: the public CAs." },
+  ).optional();
+}
