@@ -1,8 +1,8 @@
 import { optionsMark } from "../../topology/api-server.ts";
 import { groupName, metadataKey } from "../../topology/names.ts";
 import type { StatusReport } from "../../topology/status-report.ts";
-import { autoscaler } from "../../topology/workloads/autoscaling.ts";
 import { noBalancers } from "../../topology/workloads/add-ons.ts";
+import { autoscaler } from "../../topology/workloads/autoscaling.ts";
 import type { Machine } from "../driver.ts";
 import { type Alive, type Etcd, learners, type Member, voters } from "./etcd.ts";
 import { addOns, charts, drainedGroups, etcdServers, extraSans, poolOf } from "./machine-metadata.ts";

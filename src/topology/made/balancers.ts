@@ -58,7 +58,10 @@ export function balancersIn(cluster: string, lists: Lists): readonly BalancerPar
 }
 
 /** Addresses that some cluster's controller has reserved and not used, but for those that are `known` to be this one's. */
-export function strayAddresses(addresses: readonly Attributes[], known: readonly BalancerPart[]): readonly BalancerPart[] {
+export function strayAddresses(
+  addresses: readonly Attributes[],
+  known: readonly BalancerPart[],
+): readonly BalancerPart[] {
   return addresses
     .filter((each) => balancerName.test(nameOf(each)) && each.text("status") === "RESERVED")
     .filter((each) => !known.some(({ name }) => name === nameOf(each)))

@@ -20,12 +20,15 @@ import { curl, fields, untilReady, webServer } from "./reach.ts";
   beforeAll(async () => {
     const programs = await ensureCloudAddOns({ log: (line) => process.stderr.write(`${line}\n`) });
     lab = await ControlPlaneLab.open("machines", [programs]);
+    await ask(lab.bench.cloud, `/v1/projects/${project}/serviceAccounts`, "POST", { accountId: "shop-nodes" });
     const file = await lab.bench.write({
       zones: "b",
       podNetwork: "flannel",
-      pools: { general: { size: 2, zones: [`${region}-b`, `${region}-c`] } },
-      
+      pools: { general: { size: 2, serviceAccount: "shop-nodes", zones: [`${region}-b`, `${region}-c`] } },
+
       cloudAddOns: true,
+      // With options, API servers learn in another way which nodes may join.
+      apiServer: { extraArgs: { "event-ttl": "2h" } },
     });
     applied = await lab.quorate("apply", file);
     // On GCE the guard does this. Here the metadata server is on the instance itself, and nothing is forwarded to it.
@@ -181,13 +184,17 @@ import { curl, fields, untilReady, webServer } from "./reach.ts";
     expect(new Set(restarts)).toEqual(new Set(["0"]));
   });
 
-  test("R7: a deletion takes load balancers along, and names the volume, which goes only when that is asked", async () => {
-    const kept = await volumes();
-    const said = await lab.quorate("delete", "cluster.yaml");
-    process.stderr.write(said);
-    expect(said).toContain(`gcloud compute disks delete ${kept[0]?.replace("disks/", "")}`);
-    expect(await inventory(lab.bench.cloud)).toEqual(kept);
-    expect(await lab.quorate("delete", "cluster.yaml", "--with-volumes")).toContain("default/shop");
-    expect(await inventory(lab.bench.cloud)).toEqual([]);
-  }, patience);
+  test(
+    "R7: a deletion takes load balancers along, and names the volume, which goes only when that is asked",
+    async () => {
+      const kept = await volumes();
+      const said = await lab.quorate("delete", "cluster.yaml");
+      process.stderr.write(said);
+      expect(said).toContain(`gcloud compute disks delete ${kept[0]?.replace("disks/", "")}`);
+      expect(await inventory(lab.bench.cloud)).toEqual(kept);
+      expect(await lab.quorate("delete", "cluster.yaml", "--with-volumes")).toContain("default/shop");
+      expect(await inventory(lab.bench.cloud)).toEqual([]);
+    },
+    patience,
+  );
 });
