@@ -24,6 +24,7 @@ const files = [
   "test/proof/scenarios/*.test.ts",
   "test/{topology,plan,addons}/**/*.test.ts",
   "test/change/**/*.test.ts",
+  "test/workflow/deletion/*.test.ts",
   "test/mutation/*.mutation.ts",
 ];
 

@@ -24,6 +24,21 @@ const pool = (key: string) => {
   return `spec: { workers: [{ ${[...usual, key].join(", ")} }] }`;
 };
 
+/** For each of these keys below `path`, options of the API server that have it. */
+const options = (path: string, values: object, around: (one: object) => object) =>
+  Object.fromEntries(
+    Object.entries(values).map(([key, value]) => [
+      `spec.controlPlane.apiServer.${path}${key}`,
+      JSON.stringify({ spec: { controlPlane: { apiServer: around({ [key]: value }) } } }),
+    ]),
+  );
+const url = "https://example.com";
+const remote = {
+  url: `${url}/other`,
+  certificateAuthority: "-----BEGIN CERTIFICATE-----\nAAAA\n-----END CERTIFICATE-----",
+};
+const auditRule = (one: object) => ({ audit: { rules: [{ level: "None", ...one }] } });
+
 /** Each key of the cluster file that changes what happens, with another value than that of `one`. */
 const keys: Readonly<Record<string, string>> = {
   "metadata.name": "metadata: { name: test }",
@@ -69,6 +84,21 @@ const keys: Readonly<Record<string, string>> = {
   "spec.workers.taints": pool("taints: ['slow:NoSchedule']"),
   "spec.workers.spot": pool("spot: true"),
   "spec.workers.autoRepair": pool("autoRepair: false"),
+  ...options("", { extraArgs: { "event-ttl": "2h" } }, (one) => one),
+  ...options("audit.webhook.", remote, (one) => ({ audit: { webhook: { url, ...one } } })),
+  ...options(
+    "audit.rules.",
+    { level: "Request", namespaces: ["a"], nonResourceURLs: ["/a"], userGroups: ["a"], users: ["a"], verbs: ["get"] },
+    auditRule,
+  ),
+  ...options("audit.rules.resources.", { group: "apps", resourceNames: ["a"], resources: ["nodes"] }, (one) =>
+    auditRule({ resources: [{ resources: ["pods"], ...one }] }),
+  ),
+  ...options(
+    "authentication.issuers.",
+    { ...remote, name: "b", audiences: ["b"], groupsClaim: "b", usernameClaim: "b", requiredClaims: { b: "b" } },
+    (one) => ({ authentication: { issuers: [{ name: "a", url, audiences: ["a"], ...one }] } }),
+  ),
   "spec.addons.metricsServer": "spec: { addons: { metricsServer: true } }",
   "spec.addons.cloudControllerManager": "spec: { addons: { cloudControllerManager: true } }",
   "spec.addons.persistentDisk": "spec: { addons: { persistentDisk: true } }",
