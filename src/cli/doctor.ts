@@ -16,6 +16,7 @@ import { whileWaiting } from "./terminal/while-waiting.ts";
 export interface DoctorOptions {
   /** The identity of the workflows that plan, or of those that apply; whoever runs this, who applies, where nothing is said. */
   readonly role?: Role;
+  readonly grants?: boolean;
   readonly format: "text" | "json";
 }
 
@@ -43,8 +44,14 @@ export async function doctor(paths: readonly string[], options: DoctorOptions, s
   return examined.some(({ findings }) => missingIn(findings) > 0) ? 1 : 0;
 }
 
-function subjectOf(file: ClusterFile, { role }: DoctorOptions): Subject {
-  return { spec: specOf(file), file: file.file, role: role ?? "apply", workflow: role !== undefined };
+function subjectOf(file: ClusterFile, { role, grants = false }: DoctorOptions): Subject {
+  return {
+    spec: specOf(file),
+    file: file.file,
+    role: role ?? "apply",
+    workflow: role !== undefined,
+    allGrants: grants,
+  };
 }
 
 function print({ spec, file, role, workflow }: Subject, findings: readonly Finding[], screen: Screen): void {

@@ -69,6 +69,7 @@ export function program(screen: Screen, finish: (code: ExitCode) => void): Comma
         "check the identity of the workflows that plan, or of those that apply (default: you, who apply)",
       ).choices(["plan", "apply"] satisfies DoctorOptions["role"][]),
     )
+    .option("--grants", "print all commands that grant add-ons their rights, also for those that are on")
     .addOption(new Option("--format <format>", "output format").choices(["text", "json"]).default("text"))
     .addHelpText("after", "\nExit codes: 0 if nothing is missing, 1 if something is, and after an error.")
     .action(async (files: string[], options: DoctorOptions) =>

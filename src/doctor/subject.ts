@@ -9,6 +9,8 @@ export interface Subject {
   readonly role: Role;
   /** Whether a workflow does it, with the service account of docs/getting-started-gcp.md; otherwise whoever runs this. */
   readonly workflow: boolean;
+  /** Whether the commands of all grants are asked for, also of add-ons that are on. */
+  readonly allGrants?: boolean;
 }
 
 /** Who gets a role, as IAM names it. For a person the shell completes it. */

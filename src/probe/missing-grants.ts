@@ -5,7 +5,7 @@ import type { Topology } from "../topology/topology.ts";
 import { addOnNames, waitsForGrant } from "../topology/workloads/add-ons.ts";
 import type { Snapshot } from "./watch.ts";
 
-/** Says which add-ons may be off after a plan, since no gate waits for a grant: new ones, and those of which replicas say so. */
+/** Says which add-ons may be off after a plan: new ones, and those of which replicas say so. */
 export function missingGrants(
   { steps }: ChangePlan,
   observed: Topology | null,
@@ -17,7 +17,8 @@ export function missingGrants(
   const off = has.filter((name) => !had.includes(name) || waitsForGrant(name, reports));
   if (off.length === 0) return [];
   const message = `Off until an administrator has granted rights at Google: ${off.join(", ")}`;
-  const remedy = "When the cluster runs, `quorate doctor` prints the commands. No other apply is needed after them";
+  const remedy =
+    "When the cluster runs, `quorate doctor` prints the commands. A chart or a drain that needs the add-on waits for them";
   return [{ severity: "warning", code: "Q117", message, remedy }];
 }
 

@@ -69,10 +69,11 @@ autoscaling.say = lambda _: None
 peers._look_up = lambda host: "10.0.0.9" if host.startswith("old.europe-west1-c.") else None
 def answer(url, keys):
     api, pace = tls.Client(url, f"{keys}/ca.crt", f"{keys}/server.crt", f"{keys}/server.key"), autoscaling.Pace()
-    def after_pod(node):
+    def after_pod(node, owner):
+        owners = [{"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": owner, "uid": owner}]
         spec = {"nodeName": node, "containers": [{"name": "a", "image": "a"}]}
-        api.call("POST", "/api/v1/namespaces/kube-system/pods", {"metadata": {"generateName": "a"}, "spec": spec})
-        return pace.allows_next(api)
+        api.call("POST", "/api/v1/namespaces/kube-system/pods", {"metadata": {"generateName": "a", "ownerReferences": owners}, "spec": spec})
+        return pace.allows_next(api, "old")
     return ${expression}`;
   return Object(await ask(program, [[api.url, api.folder]]))[0];
 }
@@ -117,7 +118,8 @@ test("C2: Nodes of earlier releases get the provider IDs of their instances", as
   ]);
 });
 
-test("C2: only a new pod without a node holds up the next drain", async () => {
+test("C2: only a pod that replaces an evicted one, and has no node, holds up the next drain", async () => {
   await api.call("POST", "/api/v1/namespaces/kube-system/serviceaccounts", { metadata: { name: "default" } });
-  expect(await onReplica('[after_pod(node) for node in ("", "old", "")]')).toEqual([true, true, false]);
+  const pods = '("", "web"), ("old", "web"), ("", "batch"), ("", "web")';
+  expect(await onReplica(`[after_pod(*pod) for pod in (${pods})]`)).toEqual([true, true, true, false]);
 });

@@ -34,6 +34,11 @@ test.each<[string, Turn[], [string[] | string, string[]][]]>([
     ],
   ],
   [
+    "one that the API refuses holds up no other",
+    [{ replica: "b", at: 0, wanted: { first: [{ ...rights, kind: "Refused" }], ...both } }],
+    [[["flannel"], ["pods", "rights"]]],
+  ],
+  [
     "nobody waits for the pod of a node that is dead",
     [{ replica: "b", at: 0, wanted: both, ready: false, dead: 1 }],
     [[["flannel"], ["pods", "rights"]]],

@@ -7,6 +7,7 @@ from typing import Any
 
 from quorate import tls
 from quorate.agent import add_ons, lease
+from quorate.program import ProgramFailed
 
 
 class Cluster:
@@ -40,6 +41,8 @@ class Cluster:
                 raise OSError("cut short")
         items = json.loads(given)["items"]
         for item in items:
+            if item["kind"] == "Refused":
+                raise ProgramFailed("refused")
             if verb == "apply":
                 self.objects[item["metadata"]["name"]] = item
             if verb == "delete":

@@ -48,6 +48,7 @@ test.each([
   ["client-ca-file", "a", false],
   ["service-account-issuer", "a", false],
   ["shutdown-delay-duration", "0s", false],
+  ["disable-admission-plugins", "ValidatingAdmissionPolicy", false],
   ["disable-admission-plugins", "LimitRanger,NodeRestriction", false],
   ["runtime-config", "apps/v1=false", false],
   ["v", "2\n", false],

@@ -43,6 +43,8 @@ test.each([
   ["{ name: a, zones: [europe-west1-b, europe-west1-c], autoscale: { min: -1, max: 1001 } }", ["Q098", "Q098"]],
   ["{ name: a, zones: [europe-west1-b, europe-west1-c], size: 1, serviceAccount: prod-replicas }", ["Q122"]],
   ["{ name: a, zones: [europe-west1-b, europe-west1-c], size: 1, serviceAccount: prod-scaler }", ["Q122"]],
+  ["{ name: a, zones: [europe-west1-b, europe-west1-c], size: 1, serviceAccount: quorate-apply }", ["Q122"]],
+  ["{ name: a, zones: [europe-west1-b, europe-west1-c], size: 1, serviceAccount: other-replicas }", ["Q122"]],
   ["{ name: a, zones: [europe-west1-b, europe-west1-c], size: 1, serviceAccount: nodes'||true }", ["Q122"]],
 ])("C2: %s", (pools, codes) => {
   const found = (network: string) =>

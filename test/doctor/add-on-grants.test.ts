@@ -34,3 +34,12 @@ test("D12: a role that an earlier release has made gets what it lacks", () => {
     { state: "missing", commands: [expect.stringMatching(/update quorateVolumes .*=compute.disks.create$/)] },
   ]);
 });
+
+test("D12: --grants prints all commands again, with the keys of the very cluster that the file names", () => {
+  const answers = {
+    ...fine,
+    addOns: { roles: {}, granted: { value: ["cloud-controller-manager", "persistent-disk"] } },
+  };
+  const [found] = addOnGrants({ ...subject, file: "a $(b).yaml", allGrants: true }, answers);
+  expect(found?.commands.join()).toMatch(/quorate kubeconfig 'a \$\(b\).yaml'.*jwks.*-balancer.*-volumes/);
+});

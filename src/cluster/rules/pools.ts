@@ -20,14 +20,15 @@ const bounds: Rule = ({ spec }) =>
     return at([index, "autoscale", "max"], { code: "Q121", message, remedy: `Write ${least} or more` });
   });
 
-/** What the IDs of a cluster's own accounts end in. Some may read its keys, and pods on a node's network get the node's token. */
-const ownAccounts = ["replicas", "etcd", "workers", ...Object.values(grants).map(({ account }) => account)];
+/** What the IDs of any cluster's accounts end in that have rights. Pods on a node's network get the node's token. */
+const mighty = ["replicas", "etcd", ...Object.values(grants).map(({ account }) => account)];
+const reserved = new RegExp(`^quorate-(plan|apply)$|-(${mighty.join("|")})$`);
 
 const accountOfUser: Rule = ({ metadata, spec }) =>
   (spec?.workers ?? []).flatMap((pool, index) => {
     const id = pool?.serviceAccount;
-    if (!ownAccounts.some((end) => id === `${metadata?.name}-${end}`)) return [];
-    const message = `${id} is one of the cluster's own service accounts`;
+    if (!reserved.test(id ?? "") && id !== `${metadata?.name}-workers`) return [];
+    const message = `${id} is named like one of Quorate's own service accounts`;
     const remedy = "Name an account that you have made for these nodes, or leave the key out";
     return at([index, "serviceAccount"], { code: "Q122", message, remedy });
   });

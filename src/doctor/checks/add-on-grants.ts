@@ -4,6 +4,8 @@ import { type Finding, missing, ok, unknown } from "../finding.ts";
 import { provideAccount, provideRole, trustCluster } from "../grant-commands.ts";
 import type { Subject } from "../subject.ts";
 
+const advice = "Go on where a command finds that something exists; repeat one that does not find a new account yet";
+
 /** Each add-on that calls Google has its role, with all that this release needs. */
 export function addOnRoles({ spec }: Subject, { addOns }: Answers): readonly Finding[] {
   return granteesOf(spec).flatMap((grantee) => {
@@ -17,9 +19,13 @@ export function addOnRoles({ spec }: Subject, { addOns }: Answers): readonly Fin
 }
 
 /** Google accepts them. Replicas know that best: they try it. */
-export function addOnGrants({ spec }: Subject, { addOns }: Answers): readonly Finding[] {
+export function addOnGrants({ spec, file, allGrants }: Subject, { addOns }: Answers): readonly Finding[] {
   const about = "grants of add-ons";
   if (addOns === undefined) return [];
+  if (allGrants) {
+    const commands = [...trustCluster(spec, file), ...granteesOf(spec).flatMap((each) => provideAccount(spec, each))];
+    return [{ state: "unknown", subject: about, says: advice, commands }];
+  }
   if ("refused" in addOns.granted) return [unknown(about, addOns.granted.refused)];
   const granted = addOns.granted.value;
   if (granted === undefined) {
@@ -27,10 +33,11 @@ export function addOnGrants({ spec }: Subject, { addOns }: Answers): readonly Fi
     return [{ state: "unknown", subject: about, says, commands: [] }];
   }
   const off = granteesOf(spec).filter((grantee) => !granted.includes(grantee));
-  if (off.length === 0) return [ok(about, `Google has accepted ${granted.join(", ")}`)];
-  const says = `off: ${off.join(", ")}. Go on where a command finds that something exists. Add-ons that were applied start some minutes later`;
+  if (off.length === 0)
+    return [ok(about, `on: ${granted.join(", ")}. If one of them lacks a right, --grants prints the commands again`)];
+  const says = `off: ${off.join(", ")}. ${advice}. Add-ons that were applied start some minutes later`;
   const commands = [
-    ...(granted.length === 0 ? trustCluster(spec) : []),
+    ...(granted.length === 0 ? trustCluster(spec, file) : []),
     ...off.flatMap((each) => provideAccount(spec, each)),
   ];
   return [missing(about, says, commands)];

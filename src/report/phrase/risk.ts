@@ -10,6 +10,7 @@ import { changedCharts } from "../risk/charts.ts";
 import { deletedDisks, deletedVolumes, disksOf } from "../risk/data.ts";
 import { type KindEntry, type RiskKind, riskKinds, type Stake } from "../risk/kind.ts";
 import { lostNodes } from "../risk/nodes.ts";
+import { changedPools } from "../risk/pools.ts";
 import { fatalLoss, lostRedundancy, survivesAnyZone, zonesPhrase } from "../risk/redundancy.ts";
 import { interruptions, liftedProtection, restarts, revertedDrift } from "../risk/steps.ts";
 import { counted } from "./count-phrase.ts";
@@ -92,6 +93,7 @@ function stakes(plan: Plan): readonly Stake[] {
     ...interruptions(steps),
     ...widenedAccess(from, to),
     ...changedOptions(from, to),
+    ...changedPools(from, to),
     ...changedCharts(from, to),
     ...(from === null
       ? []

@@ -1,5 +1,5 @@
+import { commandLine, fileCommand } from "../../cluster/quote.ts";
 import type { ClusterStatus, LockStatus, ReplicaStatus } from "../json/status-document.ts";
-import { commandLine, fileCommand } from "../phrase/command-line.ts";
 
 /** What a person does next about a cluster. */
 export interface NextStep {

@@ -6,7 +6,7 @@ import { ensureCloudAddOns } from "../../../scripts/kubernetes/programs.ts";
 import { debianImage } from "../../../scripts/machine-image/container-images.ts";
 import type { Finding } from "../../../src/doctor/finding.ts";
 import { project, region } from "../../kit/cluster/cluster-text.ts";
-import { ask, inventory } from "../../kit/journal/inventory.ts";
+import { ask, compute, inventory } from "../../kit/journal/inventory.ts";
 import { gcloud } from "../../kit/local-cloud/gcloud.ts";
 import { canMakeNamespaces } from "../../kit/local-cloud/namespace-cloud.ts";
 import { ControlPlaneLab, patience } from "../control-plane-lab.ts";
@@ -183,6 +183,26 @@ import { curl, fields, untilReady, webServer } from "./reach.ts";
     );
     expect(new Set(restarts)).toEqual(new Set(["0"]));
   });
+
+  test(
+    "C7: the regional volume leaves a node that is said to be dead; made again, that node gets traffic again",
+    async () => {
+      const [node = ""] = await fields(lab, "spec.nodeName", "pods", "--selector=app=shop");
+      const { cloud } = lab.bench;
+      await ask(cloud, `/local/v1/instances/${node}:kill`, "POST");
+      await kubectl("taint", "node", node, "node.kubernetes.io/out-of-service=nodeshutdown:NoExecute");
+      await lab.until("its pod is gone", async () => (await fields(lab, "metadata.name", "pods")).length === 0);
+      await serve("shop", "b");
+      expect(await kubectl("exec", "shop", "--", "cat", "orders")).toBe("three");
+
+      const backends = async () => (await ask(cloud, compute(`zones/${region}-c/instanceGroups/k8s-ig--life`)))["size"];
+      await kubectl("taint", "node", node, "node.kubernetes.io/out-of-service-");
+      await ask(cloud, compute(`zones/${region}-c/instances/${node}`), "DELETE");
+      expect(await backends()).toBe(0);
+      await lab.until("it is behind the internal load balancer again", async () => (await backends()) === 1);
+    },
+    patience,
+  );
 
   test(
     "R7: a deletion takes load balancers along, and names the volume, which goes only when that is asked",

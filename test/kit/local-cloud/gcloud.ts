@@ -5,14 +5,19 @@ type Call = (path: string, method: string, body: unknown) => Promise<unknown> | 
 
 /** Bash takes a line apart, and these say what it has made of it. */
 const programs = `
+quorate() { :; }
 kubectl() { echo "$KEYS"; }
-gcloud() { if [ "$2" = describe ]; then echo ${projectNumber}; else printf '%s\\0' "$@" "$(cat)"; fi; }`;
+gcloud() { if [ "$2" = describe ]; then echo ${projectNumber}; else printf '%s\\0' "$@" "$(cat)"; echo; fi; }`;
 
 /** A stand-in for gcloud: makes the calls of a line by which `doctor` grants add-ons their rights. `keys`: what kubectl prints. */
 export async function gcloud(line: string, keys: string, call: Call): Promise<void> {
   const env = { PATH: process.env["PATH"], KEYS: keys };
   const printed = execFileSync("bash", ["--norc", "-c", `${programs}\n${line}`], { env, input: "", encoding: "utf8" });
-  const all = printed.split("\0").slice(0, -1);
+  for (const each of printed.split("\0\n").slice(0, -1)) await carryOut(each.split("\0"), call);
+}
+
+/** `all`: the words of one command, and then its input. */
+async function carryOut(all: string[], call: Call): Promise<void> {
   const input = all.pop();
   const words = all.filter((word) => !word.startsWith("--"));
   const name = words.pop();
@@ -41,6 +46,6 @@ export async function gcloud(line: string, keys: string, call: Call): Promise<vo
       call(`${providers}/${name}?updateMask=oidc.jwksJson`, "PATCH", { oidc: { jwksJson: input } }),
   };
   const command = commands[words.join(" ")];
-  if (command === undefined) throw new Error(`nobody knows what this does: ${line}`);
+  if (command === undefined) throw new Error(`nobody knows what this does: ${all.join(" ")}`);
   await command();
 }

@@ -32,7 +32,7 @@ beforeAll(async () => {
   const jwks = JSON.stringify({ keys: [keys.publicKey.export({ format: "jwk" })] });
   const lines = [
     ...provideRole(spec.project, "persistent-disk", undefined),
-    ...trustCluster(spec),
+    ...trustCluster(spec, "prod.yaml"),
     ...provideAccount(spec, "persistent-disk"),
   ];
   for (const line of lines) await gcloud(line, jwks, (...call) => ask(cloud, ...call));

@@ -32,7 +32,7 @@ const refused: readonly (readonly [pattern: RegExp, why: string, remedy?: string
   ],
   [/^(authorization-|admission-control=|(contention-)?profiling=|enable-logs-handler=)/, "protects the cluster"],
   [
-    /^disable-admission-plugins=.*(NodeRestriction|ServiceAccount|Certificate|NamespaceLifecycle|Priority)/,
+    /^disable-admission-plugins=.*(NodeRestriction|ServiceAccount|Certificate|NamespaceLifecycle|Priority|ValidatingAdmissionPolicy|Storage)/,
     "turns off a plugin that nodes or add-ons rely on",
   ],
   [

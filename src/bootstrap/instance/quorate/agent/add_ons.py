@@ -10,7 +10,7 @@ from typing import Any
 from quorate import tls
 from quorate.agent.lease import Lease
 from quorate.journal import say
-from quorate.program import answer
+from quorate.program import ProgramFailed, answer
 
 # What is there of each add-on, and what it was made from: any replica can go on from it.
 _RECORDS = "/api/v1/namespaces/kube-system/configmaps"
@@ -66,7 +66,13 @@ class AddOns:
                 # Before they exist: whoever goes on from here knows all that there may be.
                 record = write_record(api, {**record, name: {"digest": None, "objects": [*objects, *left]}})
                 say(f"applying the add-on {name}")
-            self._change(api, manifests, "apply", "--server-side", "--force-conflicts", "--field-manager=quorate")
+            try:
+                self._change(api, manifests, "apply", "--server-side", "--force-conflicts", "--field-manager=quorate")
+            except ProgramFailed as error:
+                # It must not hold up the others.
+                say(f"the add-on {name} cannot be applied: {error}")
+                record = write_record(api, {**record, name: {**record[name], "digest": None}})
+                continue
             self._delete(api, left)
             record = write_record(api, {**record, name: {"digest": _digest(manifests), "objects": objects}})
             self._due[name] = now + _AGAIN

@@ -7,7 +7,7 @@ from quorate.journal import say
 from quorate.settings import Settings
 
 AUTOSCALER = "cluster-autoscaler"
-_WITHOUT_NODE = "/api/v1/pods?fieldSelector=spec.nodeName%3D"
+_PODS_ON = "/api/v1/pods?fieldSelector=spec.nodeName%3D"
 _NAMES_ONLY = "application/json;as=PartialObjectMetadataList;v=v1;g=meta.k8s.io"
 # In seconds. A new node takes some minutes, and some pods fit none.
 _PATIENCE = 600
@@ -31,15 +31,23 @@ class Pace:
     """Keeps drains from evicting pods faster than the autoscaler makes nodes for them."""
 
     def __init__(self):
-        # Pods that had no node before the last drain, and when that was.
+        # Before the last drain: pods that had no node, the owners of those on that node, and the time.
         self._before: set[str] = set()
+        self._owners: set[str] = set()
         self._since = float("-inf")
 
-    def allows_next(self, api: tls.Client):
-        """Whether the pods that have come since the last drain have nodes, or have had their time. OSError, ValueError."""
-        waiting = {pod["metadata"]["uid"] for pod in api.call("GET", _WITHOUT_NODE, accept=_NAMES_ONLY).get("items") or []}
+    def allows_next(self, api: tls.Client, node: str):
+        """Whether the pods that replace those of the last drain have nodes, or have had their time. OSError, ValueError."""
+        waiting = _pods_on(api, "")
         now = time.monotonic()
-        if waiting - self._before and now - self._since < _PATIENCE:
+        if now - self._since < _PATIENCE and any(waiting[pod] & self._owners for pod in waiting.keys() - self._before):
             return False
-        self._before, self._since = waiting, now
+        self._owners = {owner for owners in _pods_on(api, node).values() for owner in owners}
+        self._before, self._since = set(waiting), now
         return True
+
+
+def _pods_on(api: tls.Client, node: str) -> dict[str, set[str]]:
+    """UIDs: of each pod, those of its owners."""
+    pods = [pod["metadata"] for pod in api.call("GET", _PODS_ON + node, accept=_NAMES_ONLY).get("items") or []]
+    return {pod["uid"]: {each["uid"] for each in pod.get("ownerReferences", []) if each["kind"] != "DaemonSet"} for pod in pods}

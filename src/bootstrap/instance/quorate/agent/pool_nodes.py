@@ -70,7 +70,7 @@ class PoolNodes:
         self._mark(api, {name for names in nodes.values() for name in names})
         self._tell(nodes)
         for name in [name for group in sorted(groups) for name in nodes[group] if name not in self._drained]:
-            if announced() != groups or (autoscaled and not self._pace.allows_next(api)):
+            if announced() != groups or (autoscaled and not self._pace.allows_next(api, name)):
                 return
             self._stuck[name] = self._drain(api, name)
             self._tell(nodes)

@@ -5,7 +5,7 @@ from collections.abc import Iterable
 from dataclasses import replace
 
 from quorate import packages, tls
-from quorate.agent import balancers
+from quorate.agent import backends, balancers
 from quorate.agent.add_ons import AddOns
 from quorate.agent.autoscaling import AUTOSCALER, name_instances
 from quorate.agent.charts import Charts
@@ -29,6 +29,7 @@ from quorate.settings import Settings, current_settings
 # In seconds.
 _NODES_EVERY = 20
 _POOLS_EVERY = 20
+_BACKENDS_EVERY = 30
 _PROVIDER_IDS_EVERY = 120
 _SETTINGS_EVERY = 60
 _NAMES_EVERY = 60
@@ -45,7 +46,7 @@ class ServingLoop(Loop):
         self._traffic = Traffic(settings)
         self._nodes = Nodes()
         self._workers = Workers(settings)
-        lease = Lease(settings.name)
+        self._lease = lease = Lease(settings.name)
         self._kept = AddOns(lease, ADMIN)
         self._grants = Grants()
         # The add-ons that Google accepts; None: not known yet.
@@ -84,6 +85,8 @@ class ServingLoop(Loop):
         told = self._add_ons
         if ready and told is not None:
             self._in_background("keeping add-ons", lambda: self._keep(told))
+        if ready and backends.CONTROLLER in (self._granted or ()):
+            self._in_background("backends", lambda: backends.refresh(tls.api_client(ADMIN), self._lease), _BACKENDS_EVERY)
         names, known = self._there
         return names if known == told else ()
 
