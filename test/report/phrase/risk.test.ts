@@ -107,6 +107,17 @@ const cases = {
     () => change(withNodes(5), withNodes(3)),
     "caution: Deletes 2 of the 5 nodes of pool general without draining them: their pods have 45 s to end",
   ],
+  volumes: [
+    () => {
+      const addons = { ...three.addons, persistentDisk: true };
+      return change({ ...withNodes(3), addons }, { ...withNodes(2), addons });
+    },
+    "danger: Leaves no worker in europe-west1-d: pods whose volumes are only there cannot start",
+  ],
+  account: [
+    () => change(three, { ...three, workers: [poolSpec("web", { serviceAccount: "web-nodes" })] }),
+    "caution: Gives nodes all rights of the service account web-nodes",
+  ],
   chart: [
     () => change(three, withCharts(three, chartSpec())),
     "caution: Runs chart shop (oci://charts.example.com/shop 1.0.0) with the rights of cluster-admin",
