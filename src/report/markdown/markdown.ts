@@ -3,6 +3,7 @@ import type { Plan } from "../../plan/plan.ts";
 import { counted, planCountPhrase } from "../phrase/count-phrase.ts";
 import { quorumPhrase, zoneLossPhrase } from "../phrase/etcd-phrase.ts";
 import { basisPhrase, etcdEnds } from "../phrase/plan-phrase.ts";
+import { poolsPhrase } from "../phrase/pool-phrase.ts";
 import { headlineOf, planRisks, type Risk, verdictOf } from "../phrase/risk.ts";
 import { replacedNames } from "../phrase/transition-phrase.ts";
 import { survivesAnyZone } from "../risk/redundancy.ts";
@@ -98,9 +99,11 @@ function standing(plan: Plan): readonly string[] {
   const areZonesSaid = kind === "availability" || (level === "good" && steps.length > 0 && survivesAnyZone(plan.to));
   const after = quorumPhrase(verdict);
   const before = steps.length === 0 ? after : quorumPhrase(etcdEnds(plan).before);
+  const pools = poolsPhrase(plan.from, plan.to);
   return [
     `- **etcd**: ${before === after ? after : `${before} → **${after}**`}`,
     ...(verdict === null || areZonesSaid ? [] : [`- **Zones**: ${inlineText(zoneLossPhrase(verdict.zoneLoss))}`]),
+    ...(pools === "" ? [] : [`- **Pools**: ${inlineText(pools)}`]),
     ...(steps.length === 0 ? [] : [`- **Plan**: ${planCountPhrase(plan)}, in ${counted(steps.length, "step")}`]),
     `- **Basis**: ${basisPhrase(basis)}`,
   ];

@@ -39,6 +39,7 @@ const rules: readonly ((status: ClusterStatus, now: number) => NextStep | undefi
   finishChange,
   mendReplica,
   renewCertificates,
+  findNodes,
 ];
 
 function solveProblem({ problem }: ClusterStatus): NextStep | undefined {
@@ -103,6 +104,15 @@ function renewCertificates(status: ClusterStatus): NextStep | undefined {
   return {
     says: `Certificates are not renewed on ${namesOf(late)}. See why:`,
     commands: late.map((replica) => consoleCommand(replica, status)),
+  };
+}
+
+function findNodes({ pools, file }: ClusterStatus): NextStep | undefined {
+  const short = pools.filter(({ nodes, ready }) => ready !== null && ready < nodes).map(({ name }) => name);
+  if (short.length === 0) return undefined;
+  return {
+    says: `Not all nodes of ${short.join(", ")} are ready. To see which:`,
+    commands: [`${fileCommand("kubeconfig", file)} > kubeconfig`, "kubectl --kubeconfig=kubeconfig get nodes"],
   };
 }
 

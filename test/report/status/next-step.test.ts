@@ -38,3 +38,11 @@ test("a file's name stays one word of a command", () => {
   const status = { ...statusOf(three), file: "-x;reboot.yaml" };
   expect(nextStep(status, now).commands).toEqual(["quorate kubeconfig './-x;reboot.yaml' > kubeconfig"]);
 });
+
+test.each([
+  [2, "Not all nodes of general are ready"],
+  [3, "To use"],
+  [null, "To use"],
+])("C2: the next step where %s of 3 nodes are ready", (ready, says) => {
+  expect(nextStep({ ...statusOf(three), pools: [{ name: "general", nodes: 3, ready }] }, now).says).toContain(says);
+});
