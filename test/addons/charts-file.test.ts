@@ -20,6 +20,8 @@ test.each<[Partial<ChartSpec>, string]>([
   [{ chart: "https://example.com/--untar" }, "Q111"],
   [{ chart: "https://me:sesame@example.com/shop" }, "Q111"],
   [{ chart: "https://example.com/shop-1.0.0.tgz" }, "Q111"],
+  [{ chart: "https://example.com/shop.tgz" }, "Q111"],
+  [{ chart: "https://example.com/crd.example.org.v1" }, ""],
   [{ chart: "oci://example.com/shop:1.0.0" }, "Q111"],
   [{ version: "1.0.0 --devel" }, "Q112"],
   [{ digest: "0".repeat(64) }, "Q112"],

@@ -32,7 +32,7 @@ const chart = z
       examples: ["cert-manager"],
     }),
     chart: formed(
-      /^(oci|https):\/\/[a-z0-9][a-z0-9.-]*(:[0-9]{1,5})?(\/\w[\w.-]*)*\/\w[\w-]*$/,
+      /^(oci|https):\/\/[a-z0-9][a-z0-9.-]*(:[0-9]{1,5})?(\/\w[\w.-]*)*\/\w[\w-]*(\.(?!tgz$)[a-z][\w-]*)*$/,
       "Q111",
       "the address of a chart",
       "Write oci://HOST/PATH/NAME, or the repository's https:// address and /NAME; without a user, a version or .tgz",
@@ -107,3 +107,8 @@ const haveNoSecrets: Rule = (all) =>
 
 /** Helm charts, a part of the add-ons. */
 export const charts = { schema, rules: [namesDiffer, fitMetadata, haveNoSecrets] } satisfies Section<typeof schema>;
+
+/** Whether a chart is Cilium or Calico, from whichever repository. */
+export function isNetworkChart(entry: { readonly chart?: string | undefined } | undefined): boolean {
+  return /\/(cilium|tigera-operator)$/.test(entry?.chart ?? "");
+}
