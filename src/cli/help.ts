@@ -83,6 +83,7 @@ export const commandHelp: Readonly<Record<string, CommandHelp>> = {
     examples: [
       ["rehearse new.yaml --from old.yaml", "tests the change from old.yaml to new.yaml"],
       ["rehearse new.yaml --from old.yaml --fault kill-leader --during 2", "kills etcd's leader during step 2"],
+      ["rehearse prod.yaml --workloads --fault lose-zone", "shows what pods and a Service do without a zone"],
     ],
   },
   synth: {

@@ -153,7 +153,14 @@ export function program(screen: Screen, finish: (code: ExitCode) => void): Comma
     )
     .argument("<file>", "target cluster file")
     .option("--from <file>", "current cluster file (default: no cluster exists)")
-    .addOption(new Option("--fault <fault>", "fault to inject").choices(["kill-leader", "partition"] satisfies Fault[]))
+    .option("--workloads", "also run real nodes, and a deployment that scales, rolls and loses a node")
+    .addOption(
+      new Option("--fault <fault>", "fault to inject").choices([
+        "kill-leader",
+        "partition",
+        "lose-zone",
+      ] satisfies Fault[]),
+    )
     .addOption(
       new Option("--during <step>", "step during which the fault is injected").default(1).argParser(parseWholeNumber),
     )
@@ -162,7 +169,7 @@ export function program(screen: Screen, finish: (code: ExitCode) => void): Comma
         .default(defaultGateTimeout)
         .argParser(parseWholeNumber),
     )
-    .option("--out <directory>", "folder for report.md and timeline.svg")
+    .option("--out <directory>", "folder for report.md, report.json and timeline.svg")
     .addOption(pageOption("report, timeline and plan"))
     .action(async (file: string, options: RehearseOptions) =>
       finish(await (await import("./rehearse/rehearse.ts")).rehearseFile(file, options, screen)),

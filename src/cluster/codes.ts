@@ -118,6 +118,8 @@ export const codes = {
   Q115: { severity: "warning", title: "Value that looks like a secret" },
   Q116: { severity: "warning", title: "Chart that is not ready" },
   Q117: { severity: "warning", title: "Add-on that waits for its grant" },
+  Q135: { severity: "error", title: "Cluster on which workloads cannot be rehearsed" },
+  Q136: { severity: "warning", title: "Left out of the rehearsal" },
 } as const satisfies Record<string, CodeEntry>;
 
 /** A code of the registry. */

@@ -7,6 +7,12 @@ export interface StepRun {
   readonly to: number | null;
 }
 
+/** Something that the deployment had to do. */
+export interface ExerciseRun extends StepRun {
+  /** Why it did not come to its end; null if it did. */
+  readonly problem: string | null;
+}
+
 /** The cluster from a moment on. */
 export interface Moment {
   readonly at: number;
@@ -38,4 +44,8 @@ export interface Rehearsal {
   readonly present: ReadonlySet<string>;
   /** Whether the cluster came to what its file asks for. */
   readonly arrived: boolean;
+  /** What of the files was not rehearsed, in sentences. */
+  readonly leftOut: readonly string[];
+  /** What a deployment did meanwhile, and the requests to its Service. */
+  readonly workloads?: { readonly exercises: readonly ExerciseRun[]; readonly requests: readonly Request[] };
 }

@@ -1,6 +1,6 @@
 import type { Seen } from "./history.ts";
 import type { Rehearsal } from "./rehearsal.ts";
-import { judge } from "./verdict.ts";
+import { judge, type Span } from "./verdict.ts";
 
 /** What a rehearsal has shown, in words. */
 export interface Report {
@@ -8,7 +8,7 @@ export interface Report {
   readonly passed: boolean;
   /** What clients saw in all; `failed` for what makes the rehearsal fail. */
   readonly findings: readonly { readonly text: string; readonly failed: boolean }[];
-  /** What they saw in each step, as a table. */
+  /** What they saw in each step and exercise, as a table. */
   readonly columns: readonly string[];
   readonly steps: readonly (readonly string[])[];
   /** What happened, and when. */
@@ -17,11 +17,21 @@ export interface Report {
 
 /** Puts into words what a rehearsal has shown. */
 export function reportOf(rehearsal: Rehearsal): Report {
-  const { seen, steps, lost, stale, passed } = judge(rehearsal);
-  const { cluster, arrived, incidents, from, to } = rehearsal;
+  const { seen, service, steps, exercises, lost, stale, passed } = judge(rehearsal);
+  const { cluster, arrived, incidents, from, to, leftOut, workloads } = rehearsal;
   const acknowledged = seen.requests - seen.failed.length;
   const good = (text: string) => ({ text, failed: false });
   const bad = (text: string) => ({ text, failed: true });
+  const stuck = workloads?.exercises.find(({ problem }) => problem !== null);
+  const row = (prefix: string, { step, seen: api, service: served }: Span) => [
+    `${prefix} ${step.title}${step.to === null ? " (not finished)" : ""}`,
+    seconds((step.to ?? to) - step.from),
+    `${api.failed.length}`,
+    seconds(api.longestGapMs),
+    `${api.latencyMs.median} ms`,
+    `${api.latencyMs.p99} ms`,
+    ...(served === undefined ? [] : [`${served.failed.length} of ${served.requests}`, seconds(served.longestGapMs)]),
+  ];
   return {
     title: `Rehearsal of ${cluster}: ${passed ? "passed" : "failed"}`,
     passed,
@@ -35,16 +45,25 @@ export function reportOf(rehearsal: Rehearsal): Report {
         ? good("Every acknowledged write was there at the end.")
         : bad(`${lost.length} acknowledged writes were lost, the first of them ${lost[0]}.`),
       stale === 0 ? good("No read was stale (linearizable).") : bad(`${stale} reads were stale.`),
+      ...(service === undefined
+        ? []
+        : [
+            good(`The Service was asked ${service.requests} times; ${failures(service)}.`),
+            good(`The longest time without an answer of the Service was ${seconds(service.longestGapMs)}.`),
+            stuck === undefined
+              ? good("The deployment scaled, rolled forward and back, and healed after the loss of a node.")
+              : bad(`The deployment did not finish "${stuck.title}": ${stuck.problem}.`),
+          ]),
+      ...leftOut.map((sentence) => good(`${sentence}.`)),
     ],
-    columns: ["Step", "Time", "Failed requests", "Longest gap", "Latency, median", "99 %"],
-    steps: steps.map(({ step, seen: during }, index) => [
-      `${index + 1}. ${step.title}${step.to === null ? " (not finished)" : ""}`,
-      seconds((step.to ?? to) - step.from),
-      `${during.failed.length}`,
-      seconds(during.longestGapMs),
-      `${during.latencyMs.median} ms`,
-      `${during.latencyMs.p99} ms`,
-    ]),
+    columns: [
+      ...["Step", "Time", "Failed requests", "Longest gap", "Latency, median", "99 %"],
+      ...(service === undefined ? [] : ["Service: failed", "Service: longest gap"]),
+    ],
+    steps: [
+      ...steps.map((span, index) => row(`${index + 1}.`, span)),
+      ...exercises.map((span) => row("Deployment:", span)),
+    ],
     incidents: incidents.map(({ at, what }) => `${seconds(at - from)}: ${what}`),
   };
 }

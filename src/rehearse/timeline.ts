@@ -25,10 +25,10 @@ export function renderTimeline(rehearsal: Rehearsal): string {
 
 /**
  * The rehearsal as an SVG image: steps, who held the endpoint's IP, each instance as a voter, learner, API server without a vote or unhealthy, and how many
- * requests were acknowledged and failed in each second.
+ * requests were acknowledged and failed in each second. With workloads, also their exercises and the requests to their Service.
  */
 export function timeline(rehearsal: Rehearsal): Markup {
-  const { from, to, steps, moments, incidents, requests } = rehearsal;
+  const { from, to, steps, moments, incidents, requests, workloads } = rehearsal;
   const x = (at: number) =>
     left + ((Math.min(Math.max(at, from), to) - from) / Math.max(1, to - from)) * (width - left - 10);
   const parts: Markup[] = [];
@@ -64,33 +64,43 @@ export function timeline(rehearsal: Rehearsal): Markup {
   }
 
   const plot = 80;
-  const counts = Array.from({ length: Math.ceil((to - from) / bucketMs) }, (_, index) => {
-    const begun = requests.filter(({ start }) => Math.floor((start - from) / bucketMs) === index);
-    return {
-      good: begun.filter(({ error }) => error === null).length,
-      bad: begun.filter(({ error }) => error !== null).length,
-    };
-  });
-  const most = Math.max(1, ...counts.map(({ good, bad }) => good + bad));
-  label("requests / s");
-  const bottom = y + plot;
-  counts.forEach(({ good, bad }, index) => {
-    const at = from + index * bucketMs;
-    const column = (count: number, base: number, colour: string) => {
-      const height = (count / most) * plot;
-      if (count > 0)
-        parts.push(
-          html`<rect x="${fixed(x(at))}" y="${fixed(base - height)}" width="${fixed(Math.max(1, x(at + bucketMs) - x(at) - 0.5))}" height="${fixed(height)}" fill="${colour}"><title>${count}</title></rect>`,
-        );
-      return base - height;
-    };
-    column(bad, column(good, bottom, colours.acknowledged), colours.failed);
-  });
-  y = bottom + gap;
+  const rate = (name: string, asked: Rehearsal["requests"]) => {
+    const counts = Array.from({ length: Math.ceil((to - from) / bucketMs) }, (_, index) => {
+      const begun = asked.filter(({ start }) => Math.floor((start - from) / bucketMs) === index);
+      return {
+        good: begun.filter(({ error }) => error === null).length,
+        bad: begun.filter(({ error }) => error !== null).length,
+      };
+    });
+    const most = Math.max(1, ...counts.map(({ good, bad }) => good + bad));
+    label(name);
+    const bottom = y + plot;
+    counts.forEach(({ good, bad }, index) => {
+      const at = from + index * bucketMs;
+      const column = (count: number, base: number, colour: string) => {
+        const height = (count / most) * plot;
+        if (count > 0)
+          parts.push(
+            html`<rect x="${fixed(x(at))}" y="${fixed(base - height)}" width="${fixed(Math.max(1, x(at + bucketMs) - x(at) - 0.5))}" height="${fixed(height)}" fill="${colour}"><title>${count}</title></rect>`,
+          );
+        return base - height;
+      };
+      column(bad, column(good, bottom, colours.acknowledged), colours.failed);
+    });
+    y = bottom + gap;
+  };
+  rate("requests / s", requests);
+  if (workloads !== undefined) {
+    label("deployment");
+    for (const run of workloads.exercises)
+      bar(run.from, run.to ?? to, run.to === null ? colours.failed : colours.step, run.title);
+    y += row + gap;
+    rate("Service / s", workloads.requests);
+  }
 
   for (const { at, what } of incidents)
     parts.push(
-      html`<line x1="${fixed(x(at))}" x2="${fixed(x(at))}" y1="26" y2="${bottom}" stroke="#24292f" stroke-dasharray="3 3"><title>${what}</title></line>`,
+      html`<line x1="${fixed(x(at))}" x2="${fixed(x(at))}" y1="26" y2="${y - gap}" stroke="#24292f" stroke-dasharray="3 3"><title>${what}</title></line>`,
     );
   parts.push(html`<text x="${left}" y="${y + 12}">0 s</text>`);
   parts.push(html`<text x="${width - 10}" y="${y + 12}" text-anchor="end">${Math.round((to - from) / 1000)} s</text>`);

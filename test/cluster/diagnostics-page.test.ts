@@ -31,6 +31,8 @@ describe("each section has a remedy, and an example that draws its code", () => 
     if ((code >= "Q050" && code < "Q090") || ["Q094", "Q096", "Q101"].includes(code)) return;
     // Too long for a page; a live cluster.
     if (code === "Q113" || code === "Q116") return;
+    // Only a rehearsal draws these.
+    if (code === "Q135" || code === "Q136") return;
     expect(example).toBeDefined();
     if (notShowable.has(code) || example === undefined) return;
     // What is wrong with the text itself would be lost in laying it over another.

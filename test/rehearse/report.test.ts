@@ -1,4 +1,5 @@
 import { describe, expect, test } from "@jest/globals";
+import { renderRehearsalJson } from "../../src/rehearse/json.ts";
 import { renderRehearsalPage } from "../../src/rehearse/page.ts";
 import type { Rehearsal } from "../../src/rehearse/rehearsal.ts";
 import { renderReport } from "../../src/rehearse/report.ts";
@@ -28,6 +29,7 @@ const rehearsal: Rehearsal = {
   requests: [request(1, 500), request(2, 4500, "ECONNRESET"), request(3, 4600, "503"), request(4, 6000)],
   present: new Set(["w-1", "w-3", "w-4"]),
   arrived: true,
+  leftOut: [],
 };
 
 describe("D11: the report", () => {
@@ -95,4 +97,34 @@ test("D11: the page has the verdict, the timeline, the steps and then the change
   ].map((part) => page.indexOf(part));
   expect(parts).not.toContain(-1);
   expect(parts).toEqual(parts.toSorted((a, b) => a - b));
+});
+
+describe("D11: with workloads", () => {
+  const scale = { title: "Scale", from: 1000, to: 3000, problem: null };
+  const requests = [request(1, 1490), request(1, 2000, "timed out"), request(1, 8990)];
+  const exercised = { ...rehearsal, leftOut: ["Charts are left out"], workloads: { exercises: [scale], requests } };
+
+  test("text, page and JSON have the Service's numbers beside the API's, and what was left out", () => {
+    const report = renderReport(exercised);
+    expect(report).toContain("The Service was asked 3 times; 1 failed");
+    expect(report).toContain("| 2. Move the IP | 5.0 s | 2 | 3.0 s | 10 ms | 10 ms | 0 of 1 | 5.0 s |");
+    expect(report).toContain("| Deployment: Scale | 2.0 s | 0 | 2.0 s | 0 ms | 0 ms | 1 of 2 | 1.5 s |");
+    expect(report).toContain("- Charts are left out.");
+    expect(renderRehearsalPage(exercised, html``)).toMatch(/<title>Scale<.*Service \/ s.*<td>1 of 2</s);
+    expect(JSON.parse(renderRehearsalJson({ ...exercised, from: 100 }))).toMatchObject({
+      passed: true,
+      leftOut: ["Charts are left out"],
+      api: { requests: 4, failed: 2 },
+      service: { requests: 3, failed: 1, longestGapMs: 7500 },
+      exercises: [{ title: "Scale", from: 900, to: 2900, api: { failed: 0 }, service: { failed: 1 } }],
+    });
+    expect(renderReport(rehearsal)).not.toContain("Service");
+  });
+
+  test("an exercise that is not done fails the rehearsal", () => {
+    const exercises = [{ ...scale, to: null, problem: "no pods" }];
+    const report = renderReport({ ...rehearsal, workloads: { exercises, requests } });
+    expect(report).toContain("Rehearsal of prod: failed");
+    expect(report).toContain('**The deployment did not finish "Scale": no pods.**');
+  });
 });

@@ -83,6 +83,12 @@ export class LabClients {
     return this.kubectlAs(await this.#administrator(), ...words);
   }
 
+  /** Creates or changes objects as an administrator; throws when that fails. */
+  async apply(items: readonly object[]): Promise<void> {
+    const path = await this.#keep("objects.json", JSON.stringify({ apiVersion: "v1", kind: "List", items }));
+    await this.kubectl("apply", "--server-side", "--validate=false", `--filename=${path}`);
+  }
+
   /** What kubectl prints for the user of a kubeconfig; throws when it fails. */
   async kubectlAs(kubeconfig: string, ...words: readonly string[]): Promise<string> {
     const path = await this.#keep("kubeconfig", kubeconfig);
@@ -95,9 +101,9 @@ export class LabClients {
     return (await patiently("a replica's kubeconfig", () => clientKubeconfigs(this.#options.place)[0])).kubeconfig;
   }
 
-  async #keep(name: string, kubeconfig: string): Promise<string> {
+  async #keep(name: string, text: string): Promise<string> {
     const path = join(this.#options.directory, name);
-    await writeFile(path, kubeconfig, { mode: 0o600 });
+    await writeFile(path, text, { mode: 0o600 });
     return path;
   }
 

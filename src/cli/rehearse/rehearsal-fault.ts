@@ -4,6 +4,7 @@ import type { Incident } from "../../rehearse/rehearsal.ts";
 import type { RehearsalLab } from "./rehearsal-lab.ts";
 
 const lastsMs = 20_000;
+const pollMs = 500;
 
 interface Kind {
   /** What happens to a replica, and what ends it; each with the words for the report. */
@@ -23,22 +24,37 @@ const kinds = {
   },
   partition: {
     begun: "is cut off from the network",
-    begin: (lab, spec, replica) => lab.cutOff(spec, replica),
+    begin: (lab, spec, replica) => lab.cutOff(spec, replica, "instance"),
     ended: "is connected again",
+    end: (lab) => lab.connectAgain(),
+  },
+  "lose-zone": {
+    begun: "is cut off with its whole zone",
+    begin: (lab, spec, replica) => lab.cutOff(spec, replica, "zone"),
+    ended: "and its zone are connected again",
     end: (lab) => lab.connectAgain(),
   },
 } as const satisfies Record<string, Kind>;
 
 export type Fault = keyof typeof kinds;
 
-/** Lets it happen for a while to the replica that leads etcd; nothing happens where none does. */
-export async function strike(fault: Fault, lab: RehearsalLab, spec: ClusterSpec, incidents: Incident[]): Promise<void> {
+/** Lets it happen to the replica that leads etcd, for a while and until it may end. Answers false where none leads. */
+export async function strike(
+  fault: Fault,
+  lab: RehearsalLab,
+  spec: ClusterSpec,
+  incidents: Incident[],
+  mayEnd: (since: number) => boolean,
+): Promise<boolean> {
   const kind: Kind = kinds[fault];
   const leader = await lab.leader(spec);
-  if (leader === null) return;
+  if (leader === null) return false;
   await kind.begin(lab, spec, leader);
-  incidents.push({ at: Date.now(), what: `${leader}, which leads etcd, ${kind.begun}` });
+  const at = Date.now();
+  incidents.push({ at, what: `${leader}, which leads etcd, ${kind.begun}` });
   await pause(lastsMs);
+  while (!mayEnd(at)) await pause(pollMs);
   await kind.end(lab, spec, leader);
   incidents.push({ at: Date.now(), what: `${leader} ${kind.ended}` });
+  return true;
 }

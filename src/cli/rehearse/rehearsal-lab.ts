@@ -1,4 +1,5 @@
 import { spawn } from "node:child_process";
+import { readdirSync } from "node:fs";
 import { mkdir, rm, writeFile } from "node:fs/promises";
 import { join, resolve } from "node:path";
 import { createInterface } from "node:readline";
@@ -13,6 +14,7 @@ import { type Place, placeFor } from "../../local-cloud/namespaces/place.ts";
 import { sweep } from "../../local-cloud/namespaces/sweep.ts";
 import { momentOf } from "../../rehearse/cluster-moment.ts";
 import type { Moment } from "../../rehearse/rehearsal.ts";
+import type { Worker } from "../../rehearse/workloads/shop.ts";
 import { parseStatus, statusAttribute } from "../../topology/status-report.ts";
 import { LabError, type LabParts } from "../local/lab.ts";
 import { LabClients } from "./lab-clients.ts";
@@ -21,7 +23,10 @@ import { rehearsalFile } from "./rehearsal-file.ts";
 const program = resolve(process.argv[1] ?? "");
 const patienceMs = 60_000;
 const pauseMs = 100;
-const instance = z.object({ networkInterfaces: z.tuple([z.object({ networkIP: z.string() })]) });
+/** Real machines need most of a small machine for themselves. */
+const besideMachines = { pauseMs: 400 };
+const instance = z.object({ name: z.string(), networkInterfaces: z.tuple([z.object({ networkIP: z.string() })]) });
+const instances = z.object({ items: z.array(instance).default([]) });
 const operation = z.object({ status: z.string(), selfLink: z.string() });
 const guestAttribute = z.object({ queryValue: z.object({ items: z.tuple([z.object({ value: z.string() })]) }) });
 
@@ -31,6 +36,11 @@ export class RehearsalLab {
   readonly clients: LabClients;
   readonly #place: Place;
   readonly #directory: string;
+  /** Namespaces, not names: a node that is made again is not cut off. */
+  readonly #cutOff = new Set<string | undefined>();
+  readonly #closing = new AbortController();
+  /** Aborted when it closes. */
+  readonly closed = this.#closing.signal;
 
   private constructor(cloud: LocalCloud, place: Place, clients: LabClients, directory: string) {
     this.cloud = cloud;
@@ -52,11 +62,13 @@ export class RehearsalLab {
       driver: namespaceDriver({ directory: kept, ...parts }),
       aliasMs,
     });
-    const clients = new LabClients({ place, kubernetes: parts.kubernetes, program, directory });
+    const pace = parts.image === undefined ? {} : besideMachines;
+    const clients = new LabClients({ place, kubernetes: parts.kubernetes, program, directory, ...pace });
     return new RehearsalLab(cloud, place, clients, directory);
   }
 
   async close(): Promise<void> {
+    this.#closing.abort();
     this.clients.kill();
     await this.cloud.stop();
     await rm(this.#directory, { recursive: true, force: true });
@@ -112,15 +124,42 @@ export class RehearsalLab {
     }
   }
 
-  /** Cuts an instance off the network. */
-  async cutOff(spec: ClusterSpec, name: string): Promise<void> {
-    const [interfaceOfIt] = instance.parse(await this.#call("GET", pathOf(spec, name))).networkInterfaces;
-    await cutOff(this.#place, interfaceOfIt.networkIP);
+  /** Deletes a node, if it is still there. Its group makes it again. */
+  async delete({ project }: ClusterSpec, { name, zone }: Worker): Promise<void> {
+    await this.#call("DELETE", `${project}/zones/${zone}/instances/${name}`);
+  }
+
+  async instancesIn({ project }: ClusterSpec, zone: string): Promise<readonly z.output<typeof instance>[]> {
+    return instances.parse(await this.#call("GET", `${project}/zones/${zone}/instances`)).items;
+  }
+
+  /** The file of an instance's network namespace; undefined while it is off or cut off. */
+  networkOf(name: string): string | undefined {
+    const found = this.#namespaceOf(name);
+    return found === undefined || this.isCutOff(name) ? undefined : `/run/netns/${found}`;
+  }
+
+  isCutOff(name: string): boolean {
+    return this.#cutOff.has(this.#namespaceOf(name));
+  }
+
+  /** Cuts an instance off the network, or all that run in its zone. */
+  async cutOff(spec: ClusterSpec, which: string, extent: "instance" | "zone"): Promise<void> {
+    for (const { name, networkInterfaces } of await this.instancesIn(spec, zoneOf(spec, which))) {
+      if ((extent === "instance" && name !== which) || this.networkOf(name) === undefined) continue;
+      this.#cutOff.add(this.#namespaceOf(name));
+      await cutOff(this.#place, networkInterfaces[0].networkIP);
+    }
   }
 
   /** Connects all that are cut off. */
-  connectAgain(): Promise<void> {
-    return connectAgain(this.#place);
+  async connectAgain(): Promise<void> {
+    await connectAgain(this.#place);
+    this.#cutOff.clear();
+  }
+
+  #namespaceOf(name: string): string | undefined {
+    return readdirSync("/run/netns").find((each) => each.replace(/-\d+$/, "") === this.#place.prefix + name);
   }
 
   async #call(method: string, path: string): Promise<unknown> {
@@ -130,6 +169,9 @@ export class RehearsalLab {
 }
 
 function pathOf(cluster: ClusterSpec, name: string): string {
-  const zone = instanceSpecs(cluster).find(({ spec }) => spec.name === name)?.spec.zone;
-  return `${cluster.project}/zones/${zone}/instances/${name}`;
+  return `${cluster.project}/zones/${zoneOf(cluster, name)}/instances/${name}`;
+}
+
+function zoneOf(cluster: ClusterSpec, name: string): string {
+  return instanceSpecs(cluster).find(({ spec }) => spec.name === name)?.spec.zone ?? "";
 }
