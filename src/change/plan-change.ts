@@ -1,14 +1,16 @@
-import type { Diagnostic } from "../cluster/diagnostic.ts";
+import { type Diagnostic, hasErrors } from "../cluster/diagnostic.ts";
 import { quorum, tolerance } from "../cluster/quorum.ts";
 import type { Health } from "../plan/health.ts";
 import { isRefusal } from "../plan/refusal.ts";
-import { type ChangeRequest, deletesCluster, toReplace } from "../plan/request.ts";
+import { type ChangeRequest, type Clearance, deletesCluster, toReplace } from "../plan/request.ts";
 import type { ResourceChange } from "../plan/resource-change.ts";
 import { type ChangePlan, type EtcdState, type Step, traits, type Verdict } from "../plan/step.ts";
+import { withOptions } from "../topology/api-server.ts";
 import { sameTopology } from "../topology/equal.ts";
 import { changedAll, type Fleet, fleetWith, instanceNames, serving, voting } from "../topology/fleet.ts";
 import { isBegun } from "../topology/observe-begun.ts";
 import type { Topology } from "../topology/topology.ts";
+import { scalingWhatExists } from "../topology/workloads/autoscaling.ts";
 import { zoneLoss } from "../topology/zone-loss.ts";
 import { announce } from "./announce.ts";
 import { announceNewInstances } from "./announce-new-instances.ts";
@@ -23,6 +25,7 @@ import { letsInAgain, revertDrift } from "./revert-drift.ts";
 import { chartGates } from "./settings/charts.ts";
 import { keptAccess } from "./settings/secret-access.ts";
 import { find, healthyMembers, type Proposal } from "./situation.ts";
+import { optionsByNow } from "./voters/api-options.ts";
 import { etcdServers } from "./voters/etcd-servers.ts";
 import { oldestEtcd } from "./voters/etcd-version.ts";
 import { startingFirst } from "./voters/lost-quorum.ts";
@@ -35,7 +38,7 @@ const mostSteps = 200;
  * The ordered steps from the observed topology (null: no cluster) to the desired one. Pure: the same arguments give the
  * same plan. Planning again from any topology that a step begins or ends with, or that a torn step leaves, arrives at
  * the same end (R11). A change that would break a safety rule gives errors and no steps.
- * `drift` is set back before all else.
+ * `drift` is set back before all else. `clearance` counts only for a deletion.
  */
 export function planChange(
   observed: Topology | null,
@@ -43,13 +46,15 @@ export function planChange(
   request: ChangeRequest = { kind: "none" },
   health: Health = null,
   drift: readonly ResourceChange[] = [],
+  clearance: Clearance = { volumes: [], diagnostics: [] },
 ): ChangePlan {
   const cluster = desired.settings.name;
   const first: Seen[] =
     observed === null || drift.length === 0 ? [] : [{ ...revertDrift(observed, deletesCluster(request)), health }];
   if (deletesCluster(request)) {
-    const deletion = deleteCluster(observed, cluster).map((proposal) => ({ ...proposal, health }));
-    return finish(cluster, [...first, ...deletion], null, []);
+    if (hasErrors(clearance.diagnostics)) return refusedPlan(cluster, observed, clearance.diagnostics);
+    const deletion = deleteCluster(observed, cluster, clearance).map((proposal) => ({ ...proposal, health }));
+    return finish(cluster, [...first, ...deletion], null, clearance.diagnostics);
   }
   if (observed !== null) {
     const errors = preflight(observed, desired);
@@ -63,7 +68,7 @@ export function planChange(
   let current = begun.step?.after ?? (observed !== null && isBegun(observed) ? null : observed);
   let known = health;
   while (current === null || !sameTopology(current, inherit(current, desired, known))) {
-    const target = current === null ? desired : inherit(current, desired, known);
+    const target = current === null ? scalingWhatExists(desired, null) : inherit(current, desired, known);
     const next = nextStep({ current, target, health: known, acceptOutage: request.acceptOutage ?? false });
     if (isRefusal(next)) {
       const { refused } = (begun.step && refusalToReplace(begun.step, health)) ?? next;
@@ -152,7 +157,7 @@ function inherit(current: Topology, desired: Topology, health: Health): Topology
   };
   // What lets nodes join stays as long as there are any.
   const keepsAdmission = current.pools !== undefined && desired.pools === undefined;
-  return changedAll(kept, (instance, fleet) => {
+  const inherited = changedAll(kept, (instance, fleet) => {
     const there = find(current, fleet, instance.name);
     const addOns = keepsAdmission && fleet.serves ? fleet.of(current)[0]?.addOns : instance.addOns;
     // An interrupted creation may have made the first instance of one fleet only.
@@ -160,7 +165,7 @@ function inherit(current: Topology, desired: Topology, health: Health): Topology
     // What an interrupted creation has told a replica says nothing as long as there is no etcd.
     const known = voting(current).of(current).length > 0 ? there : undefined;
     const etcdVersion = there?.etcdVersion ?? running ?? instance.etcdVersion;
-    const { addOns: _, ...bare } = instance;
+    const { addOns: _, ...bare } = withOptions(instance, optionsByNow({ current, health }, fleet, instance));
     return {
       ...bare,
       ...(addOns === undefined ? {} : { addOns }),
@@ -169,6 +174,7 @@ function inherit(current: Topology, desired: Topology, health: Health): Topology
       ...(instance.etcdServers && { etcdServers: servers ?? known?.etcdServers ?? instance.etcdServers }),
     };
   });
+  return scalingWhatExists(inherited, current);
 }
 
 function finish(

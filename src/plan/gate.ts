@@ -12,7 +12,7 @@ export const checks = [
   "member-votes",
   /** etcd has no member of the subject's name. */
   "member-absent",
-  /** The subject's API server answers ready. */
+  /** The subject's API server answers ready, with the options that it is told. */
   "api-ready",
   /** The certificate of the subject's API server is valid for all names that the file has. */
   "certificate-names",
@@ -24,12 +24,16 @@ export const checks = [
   "nodes-ready",
   /** No pods that could be elsewhere are left on the nodes of such a group. */
   "nodes-drained",
+  /** The subject, which is an add-on that calls Google, has its grant and is ready. */
+  "add-on-runs",
   /** The subject, which is a Helm chart, is ready; or gone, where replicas are no longer told of it. */
   "chart-ready",
   /** A load balancer that is not Quorate's knows the subject: its health checks or clients arrive there. */
   "reached",
   /** The load balancer's traffic has left the subject. */
   "drained",
+  /** No Service has a load balancer any more, and the API refuses new ones. */
+  "balancers-gone",
 ] as const;
 
 export type Check = (typeof checks)[number];

@@ -1,8 +1,10 @@
 import type { Check, Gate } from "../plan/gate.ts";
 import { allInstances, enrolled, serving } from "../topology/fleet.ts";
 import type { Instance, Topology } from "../topology/topology.ts";
+import { addOnRuns } from "./checks/add-on-runs.ts";
 import { addOnsReady } from "./checks/add-ons-ready.ts";
 import { apiReady } from "./checks/api-ready.ts";
+import { balancersGone } from "./checks/balancers-gone.ts";
 import { certificateNames } from "./checks/certificate-names.ts";
 import { chartReady } from "./checks/chart-ready.ts";
 import { drained } from "./checks/drained.ts";
@@ -32,8 +34,10 @@ const judges = {
   "nodes-ready": nodesReady,
   "chart-ready": chartReady,
   "nodes-drained": nodesDrained,
+  "add-on-runs": addOnRuns,
   reached,
   drained,
+  "balancers-gone": balancersGone,
 } satisfies Record<Check, Judge>;
 
 /** Why a gate does not hold; undefined when it does. */

@@ -59,6 +59,8 @@ export const statusReport = z.object({
     .max(16)
     .readonly()
     .optional(),
+  /** The mark of the options that its API server runs with; null without any. Absent from reports of earlier versions. */
+  apiServer: name.nullish(),
   /** The add-ons that are in the cluster as it is told, and ready. Absent from reports of earlier versions. */
   addOns: names.optional(),
   /**
@@ -66,6 +68,11 @@ export const statusReport = z.object({
    * from reports of earlier versions.
    */
   granted: names.nullish(),
+  /**
+   * Before a deletion: some of the Services that still have load balancers. null unless it is told to delete them, and its API server
+   * refuses new ones. Absent from reports of earlier versions.
+   */
+  balancers: z.array(podName).max(5).readonly().nullish(),
   /**
    * Of each chart that it is told of, or that is not removed yet: why it is not ready; null where it is. null as a whole while that is
    * not known, or cannot be read: the rest of the report counts all the same. Absent from reports of earlier versions.

@@ -26,6 +26,8 @@ export interface Instance {
   readonly etcdDisk?: Disk;
   /** Hosts where its API server finds etcd, such as `prod-etcd-b.europe-west1-b`. Absent where etcd runs beside it. */
   readonly etcdServers?: readonly string[];
+  /** The cluster file's options for its API server, as JSON. Absent: none. */
+  readonly apiServer?: string;
   /** What it keeps in the cluster beside the control plane: manifests by add-on, as JSON. Absent: nothing. */
   readonly addOns?: string;
   /** The Helm charts that it keeps in the cluster, by name, as JSON. Absent: none. */
@@ -44,8 +46,10 @@ export interface Instance {
 export interface Pool {
   /** As in the file; with a number where it has taken the place of an earlier one, such as `general-2` of `general`. */
   readonly name: string;
-  /** How many nodes each zone has, by the zone's name. */
+  /** How many nodes each zone has, by the zone's name. Of an autoscaled pool: at least. No topology knows its real size. */
   readonly nodes: Readonly<Record<string, number>>;
+  /** How many nodes the autoscaler gives each of these zones at most. Absent: the pool is not autoscaled. */
+  readonly maxNodes?: Readonly<Record<string, number>>;
   readonly kubernetesVersion: string;
   readonly machineType: string;
   /** Image family as `project/family`. */
@@ -61,6 +65,8 @@ export interface Pool {
   readonly spot?: true;
   /** Whether GCE makes a node again that says that it does not work, or says nothing. */
   readonly autoRepair?: true;
+  /** The ID of the user's service account that its nodes run as. Absent: the one that pools share. */
+  readonly serviceAccount?: string;
 }
 
 /**

@@ -18,6 +18,12 @@ const consoleLines = 20;
 /** Characters. */
 const longestLine = 400;
 
+/** Where there is more to say than to look at the replica. */
+const remedies: Partial<Record<Gate["check"], string>> = {
+  "balancers-gone":
+    "`kubectl describe service` shows the cause. Then run the same command again, or add --keep-balancers to delete the cluster all the same",
+};
+
 export interface GateWait {
   /** The gates of one moment: before a step, or after it. */
   readonly gates: readonly Gate[];
@@ -52,9 +58,10 @@ async function waitGate(gate: Gate, wait: GateWait, seen: Snapshot | undefined):
     const names = { extraSans: settings.endpoint.extraSans, internalAddress: hasInternalAddress(settings) };
     const servers = enrolled(topology, serving(topology));
     const etcdServers = new Map(topology.replicas.map((each) => [each.name, each.etcdServers ?? []]));
+    const apiServers = new Map(topology.replicas.map((each) => [each.name, each.apiServer]));
     const addOns = new Map(topology.replicas.map((each) => [each.name, addOnNames(each)]));
     const groups = new Map((topology.pools ?? []).flatMap(sizesOfGroups));
-    const kept = { addOns, charts: chartNames(topology.replicas) };
+    const kept = { apiServers, addOns, charts: chartNames(topology.replicas) };
     const reason = judge(gate, { members, servers, etcdServers, ...kept, groups, ...names, snapshot, waitedMs });
     const elapsedSeconds = waitedMs / 1000;
     if (reason === undefined) {
@@ -80,7 +87,8 @@ async function timedOut(gate: Gate, { topology, cloud, timeoutMs }: GateWait, re
   return new RunError(
     "gate-timeout",
     `${gate.check} of ${gate.subject} does not hold after ${timeoutMs / 1000} s: ${reason}`,
-    "Find the cause on the replica, then run the same command again: it continues from this step",
+    remedies[gate.check] ??
+      "Find the cause on the replica, then run the same command again: it continues from this step",
     lines.length > 0 ? [`Serial console of ${gate.subject}:`, ...lines.slice(-consoleLines).map(consoleLine)] : [],
   );
 }

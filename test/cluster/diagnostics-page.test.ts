@@ -27,10 +27,12 @@ describe("each section has a remedy, and an example that draws its code", () => 
   test.each(sections)("$heading", ({ heading, example, remedy }) => {
     const code = heading.slice(0, 4);
     expect(remedy).toBe(true);
+    // Those of a deletion are about what is in the cloud.
+    if (code >= "Q130" && code <= "Q134") return;
     // Plans' refusals need more than a file.
-    if ((code >= "Q050" && code < "Q090") || ["Q094", "Q096", "Q101"].includes(code)) return;
+    if ((code >= "Q050" && code < "Q090") || ["Q094", "Q096", "Q101", "Q129"].includes(code)) return;
     // Too long for a page; a live cluster.
-    if (code === "Q113" || code === "Q116") return;
+    if (["Q113", "Q116", "Q117"].includes(code)) return;
     // Only a rehearsal draws these.
     if (code === "Q135" || code === "Q136") return;
     expect(example).toBeDefined();

@@ -1,5 +1,8 @@
-import { groupName } from "../../topology/names.ts";
+import { optionsMark } from "../../topology/api-server.ts";
+import { groupName, metadataKey } from "../../topology/names.ts";
 import type { StatusReport } from "../../topology/status-report.ts";
+import { noBalancers } from "../../topology/workloads/add-ons.ts";
+import { autoscaler } from "../../topology/workloads/autoscaling.ts";
 import type { Machine } from "../driver.ts";
 import { type Alive, type Etcd, learners, type Member, voters } from "./etcd.ts";
 import { addOns, charts, drainedGroups, etcdServers, extraSans, poolOf } from "./machine-metadata.ts";
@@ -27,6 +30,7 @@ export function statusReport(
     drained,
     reached: replica.idleSince === null,
     apiReady: serves,
+    apiServer: optionsMark(machine.metadata[metadataKey.apiServer]),
     acceptsEndpoint: true,
     unreachable: member !== undefined && member.id === etcd.leader ? silentVoters(etcd, world.alive(key)) : [],
     // As of a new cluster: kubeadm issues certificates for a year when a replica starts its member.
@@ -35,8 +39,10 @@ export function statusReport(
     dataBytes: member === undefined ? null : 20_480,
     extraSans: serves ? extraSans(machine) : [],
     etcdServers: serves ? (etcdServers(machine) ?? []) : [],
-    // A simulated cluster has no keys that Google could be given.
-    granted: [],
+    // A simulated cluster has no keys that Google could be given. Drains wait for the autoscaler, so it counts as on.
+    granted: addOns(machine).filter((name) => name === autoscaler),
+    // Nor has it Services.
+    balancers: serves && addOns(machine).includes(noBalancers) ? [] : null,
     addOns: serves ? addOns(machine) : [],
     charts: serves ? Object.fromEntries(charts(machine).map((name) => [name, null])) : null,
     nodes: serves ? readyNodes(world, key) : null,

@@ -30,6 +30,8 @@ export function opens({ check, subject }: Gate, world: World, announced: Topolog
     case "nodes-ready":
     case "chart-ready":
     case "nodes-drained":
+    case "add-on-runs":
+    case "balancers-gone":
     case "reached":
       return world.up(subject);
     case "drained":

@@ -5,6 +5,7 @@ from typing import Any
 
 from quorate.etcd.client import PORT
 from quorate.etcd.disk import DATA
+from quorate.kubeadm.image_credentials import KUBELET_FLAGS
 from quorate.settings import Settings
 from quorate.tls import PKI
 
@@ -13,6 +14,9 @@ ADMIN = "/etc/kubernetes/admin.conf"
 # What the API server encrypts at rest, and how.
 ENCRYPTION = f"{PKI}/encryption.json"
 POLICIES = "/etc/kubernetes/quorate"
+API_SERVER = "/etc/kubernetes/manifests/kube-apiserver.yaml"
+# What is each replica's own, and so not in the configuration that the cluster keeps (api_options.py).
+REPLICA_PATCHES = "/var/lib/quorate/replica-patches"
 # How the kubelet of a node of a pool differs from those of replicas: workloads need the time to end that etcd needs there.
 NODE_PATCHES = "/var/lib/quorate/patches"
 NODE_KUBELET = {"shutdownGracePeriodCriticalPods": "15s"}
@@ -41,6 +45,7 @@ def init_documents(settings: Settings, etcd_token: str, endpoint: str, extra_san
             "bootstrapTokens": [{"ttl": "10m0s"}],
             "localAPIEndpoint": _local_endpoint(settings),
             "nodeRegistration": _registration(settings),
+            "patches": {"directory": REPLICA_PATCHES},
             "timeouts": _TIMEOUTS,
         },
         cluster_configuration(settings, etcd_token, endpoint, extra_sans),
@@ -71,6 +76,7 @@ def join_documents(settings: Settings):
             "discovery": {"file": {"kubeConfigPath": ADMIN}},
             "controlPlane": {"localAPIEndpoint": _local_endpoint(settings)},
             "nodeRegistration": _registration(settings),
+            "patches": {"directory": REPLICA_PATCHES},
             "timeouts": _TIMEOUTS,
         }
     ]
@@ -199,5 +205,6 @@ def _registration(settings: Settings, labels: Sequence[str] = ()):
         "provider-id": f"gce://{settings.project}/{settings.zone}/{settings.name}",
         "node-labels": ",".join([*place, *labels]),
         **({"register-with-taints": settings.node_taints} if settings.node_taints else {}),
+        **(KUBELET_FLAGS if settings.pool else {}),
     }
     return {"name": settings.name, "criSocket": "unix:///run/containerd/containerd.sock", "kubeletExtraArgs": _arguments(arguments)}

@@ -5,7 +5,9 @@ from collections.abc import Iterable
 from dataclasses import replace
 
 from quorate import packages, tls
+from quorate.agent import balancers
 from quorate.agent.add_ons import AddOns
+from quorate.agent.autoscaling import AUTOSCALER, name_instances
 from quorate.agent.charts import Charts
 from quorate.agent.grants import Grants
 from quorate.agent.helm import Helm
@@ -17,7 +19,7 @@ from quorate.agent.pool_nodes import PoolNodes
 from quorate.endpoint.traffic import Traffic
 from quorate.etcd.client import Member
 from quorate.journal import say
-from quorate.kubeadm import api_certificate
+from quorate.kubeadm import api_certificate, api_options
 from quorate.kubeadm.commands import Kubeadm
 from quorate.kubeadm.configuration import ADMIN
 from quorate.kubeadm.workers import ADD_ON, Workers
@@ -27,6 +29,7 @@ from quorate.settings import Settings, current_settings
 # In seconds.
 _NODES_EVERY = 20
 _POOLS_EVERY = 20
+_PROVIDER_IDS_EVERY = 120
 _SETTINGS_EVERY = 60
 _NAMES_EVERY = 60
 _KUBELETS_EVERY = 10
@@ -47,6 +50,7 @@ class ServingLoop(Loop):
         self._grants = Grants()
         # The add-ons that Google accepts; None: not known yet.
         self._granted: list[str] | None = None
+        self._balancers: list[str] | None = None
         self._pool_nodes = PoolNodes(settings, lease, ADMIN)
         self._kubelets = KubeletCertificates(settings)
         # Of which add-ons it is known that they are there, and what the replica was told then.
@@ -63,6 +67,14 @@ class ServingLoop(Loop):
         self._try("metadata guard", guard_metadata)
         return self._traffic.look()
 
+    def _keep_options(self):
+        """
+        Gives the API server its options, also where it is down, and answers the mark of those that it runs with. Ask afterwards whether
+        it is ready: else the old process might answer for a new one that fails.
+        """
+        self._try("options of the API server", lambda: api_options.follow(self._settings))
+        return api_options.in_use(self._settings)
+
     def _names(self, ready: bool):
         """Those of the file's names for which the API server answers."""
         return (self._try("names", lambda: api_certificate.names_served(self._settings)) if ready else None) or ()
@@ -76,7 +88,7 @@ class ServingLoop(Loop):
         return names if known == told else ()
 
     def _keep(self, told: str):
-        self._try("workers", lambda: self._workers.admit(ADD_ON in json.loads(told or "{}")))
+        self._try("workers", lambda: self._workers.follow(json.loads(told or "{}")))
         names = self._try("add-ons", lambda: self._keep_allowed(tls.api_client(ADMIN), told))
         self._there = (names or (), told)
 
@@ -86,6 +98,17 @@ class ServingLoop(Loop):
             # What was ready while it was off has yet to start.
             self._there, self._granted = ((), None), granted
         return self._kept.keep(api, allowed)
+
+    def _balancers_left(self, ready: bool):
+        """Services that still have load balancers, where this replica is told to delete them; else None. Nothing waits for that."""
+        if ready and balancers.ADD_ON in json.loads(self._add_ons or "{}"):
+            self._in_background("deleting load balancers", self._delete_balancers)
+        else:
+            self._balancers = None
+        return self._balancers
+
+    def _delete_balancers(self):
+        self._balancers = self._try("load balancers", lambda: balancers.delete_all(tls.api_client(ADMIN)))
 
     def _keep_charts(self, ready: bool):
         """Why each chart is not ready; None as a whole while that is not known. Nothing waits for Helm."""
@@ -119,7 +142,10 @@ class ServingLoop(Loop):
 
     def _tend(self):
         self._try("nodes that are gone", lambda: self._pool_nodes.forget(tls.api_client(ADMIN), self._announced.draining))
-        self._try("drains", lambda: self._pool_nodes.tend(tls.api_client(ADMIN), lambda: self._announced.draining))
+        autoscaled = AUTOSCALER in json.loads(self._add_ons or "{}")
+        if autoscaled and self._is_due("provider IDs", _PROVIDER_IDS_EVERY):
+            self._try("provider IDs", lambda: name_instances(tls.api_client(ADMIN), self._settings))
+        self._try("drains", lambda: self._pool_nodes.tend(tls.api_client(ADMIN), lambda: self._announced.draining, autoscaled))
 
     def _approve_kubelets(self, ready: bool):
         """Lets kubelets have the certificates that they ask for. Nothing waits for that."""
