@@ -1,7 +1,6 @@
 import { isDeepStrictEqual } from "node:util";
-import { sorted } from "../topology/sorted.ts";
 import type { Topology } from "../topology/topology.ts";
-import { sizePhrase } from "../topology/workloads/pools.ts";
+import { nodesPhrase } from "./phrase/pool-phrase.ts";
 import type { Sign } from "./sign.ts";
 
 /** A pool as a picture shows it. */
@@ -23,8 +22,6 @@ export function poolMarks(
     const beside = other?.pools?.find(({ name }) => name === pool.name);
     const alone = side === "before" ? "-" : "+";
     const kept = side === "before" || isDeepStrictEqual(pool, beside) ? " " : "~";
-    const letters = sorted(Object.keys(pool.nodes)).map((zone) => zone.slice(-1));
-    const nodes = `${sizePhrase(pool)} (${pool.machineType}) in ${letters.join(", ")}`;
-    return { name: `pool ${pool.name}`, sign: beside ? kept : alone, nodes };
+    return { name: `pool ${pool.name}`, sign: beside ? kept : alone, nodes: nodesPhrase(pool) };
   });
 }

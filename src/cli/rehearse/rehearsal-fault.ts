@@ -53,7 +53,7 @@ export async function strike(
   const at = Date.now();
   incidents.push({ at, what: `${leader}, which leads etcd, ${kind.begun}` });
   await pause(lastsMs);
-  while (!mayEnd(at)) await pause(pollMs);
+  while (!mayEnd(at) && !lab.closed.aborted) await pause(pollMs);
   await kind.end(lab, spec, leader);
   incidents.push({ at: Date.now(), what: `${leader} ${kind.ended}` });
   return true;

@@ -1,16 +1,10 @@
 import type { Pool, Topology } from "../../topology/topology.ts";
-import { nameInFile, sizeOf } from "../../topology/workloads/pools.ts";
-import { counted } from "./count-phrase.ts";
+import { nameInFile, sizePhrase } from "../../topology/workloads/pools.ts";
 
-/** "3 nodes (e2-standard-4, Spot)". */
-function nodesPhrase(pool: Pool): string {
-  return `${counted(sizeOf(pool), "node")} (${pool.machineType}${pool.spot ? ", Spot" : ""})`;
-}
-
-/** Where a pool has nodes: "in zones b, c". Empty where it has none. */
-function poolZonesPhrase({ nodes }: Pool): string {
-  const letters = Object.entries(nodes).flatMap(([zone, count]) => (count > 0 ? [zone.slice(-1)] : []));
-  return letters.length === 0 ? "" : `in zone${letters.length === 1 ? "" : "s"} ${letters.sort().join(", ")}`;
+/** Such as `0 to 9 nodes (e2-standard-4) in b, c, d`. */
+export function nodesPhrase(pool: Pool): string {
+  const letters = Object.keys(pool.nodes).map((zone) => zone.slice(-1));
+  return `${sizePhrase(pool)} (${pool.machineType}) in ${letters.sort().join(", ")}`;
 }
 
 /**
@@ -19,8 +13,7 @@ function poolZonesPhrase({ nodes }: Pool): string {
  */
 export function poolsPhrase(from: Topology | null, to: Topology | null): string {
   const [before, after] = [from?.pools ?? [], to?.pools ?? []];
-  const words = (pools: readonly Pool[]) =>
-    pools.map((pool) => `${nodesPhrase(pool)} ${poolZonesPhrase(pool)}`.trim()).join(" and ") || "none";
+  const words = (pools: readonly Pool[]) => pools.map(nodesPhrase).join(" and ") || "none";
   const parts = [...new Set([...before, ...after].map(nameInFile))].map((name) => {
     const [was = [], is = []] = [before, after].map((pools) => pools.filter((pool) => nameInFile(pool) === name));
     const isReplaced = was.length > 0 && is.some((pool) => was.every((old) => old.name !== pool.name));

@@ -37,6 +37,9 @@ test.each([
   ["size: 3", "size: 2", /^Q135 .* any zone$/],
   ["size: 3", "size: 12", /^$/],
   ["size: 3", "size: 13", /^Q135 .* at most 12$/],
+  ["size: 3", "autoscale: { min: 0, max: 90 }", /^Q136 .* has the size 3$/],
+  ["size: 3", "autoscale: { min: 5, max: 90 }", /^Q136 .* has the size 5$/],
+  ["size: 3", "size: 3\n      serviceAccount: batch-nodes", /^Q136 The service account .* left out$/],
   ["1.36.3", "1.35.1", /^Q136 .* the place of 1.35.1/],
 ])("D11: to lose a zone, not with %j but %j", (piece, other, said) => {
   const file = clusterFile("a.yaml", whole.text.replace(piece, other));
