@@ -131,6 +131,8 @@ export const codes = {
   Q132: { severity: "warning", title: "What add-ons have made cannot be listed" },
   Q133: { severity: "error", title: "Volumes to delete cannot be listed" },
   Q134: { severity: "warning", title: "Volume that others use" },
+  Q135: { severity: "error", title: "Cluster on which workloads cannot be rehearsed" },
+  Q136: { severity: "warning", title: "Left out of the rehearsal" },
 } as const satisfies Record<string, CodeEntry>;
 
 /** A code of the registry. */
