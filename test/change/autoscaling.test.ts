@@ -118,3 +118,21 @@ test("C2: pictures show pools, and what becomes of them", () => {
     '["pool web<br/>1 to 5 nodes (e2-standard-4) in b, c"]:::destroyed',
   );
 });
+
+test("C2, R11: bounds of several digits are read back", () => {
+  const topology = cluster(pool(20, 200));
+  expect(observe(applied(synth(settings, topology)))).toEqual({ kind: "cluster", topology });
+});
+
+test("C2: a drain waits for the autoscaler also where only some pools have it", () => {
+  const others = [pool(1, 5), poolSpec("db")];
+  expect(story(cluster(...others, poolSpec("old")), cluster(...others))).toContain(
+    "  before add-on-runs cluster-autoscaler",
+  );
+});
+
+test("C2: no other add-on is given the autoscaler's arguments", () => {
+  const spec = specOf("b", undefined, { workers: [pool(1, 5)] });
+  const wanted = desiredControlPlane({ ...spec, addons: { ...spec.addons, metricsServer: true } });
+  expect(planChange(null, wanted).steps.at(-1)?.after?.replicas[0]?.addOns).toBe(wanted.replicas[0]?.addOns);
+});

@@ -127,3 +127,28 @@ test.each<[object, object, string[]]>([
   expect(planRisks(plan).map(({ text }) => text)).toEqual([...texts, expect.stringMatching(/^Restarts/)]);
   expect(headlineOf(plan)).toMatch(/^give 3 replicas other API server options/);
 });
+
+test("C13: the only replica restarts with an outage that is said; when it is down, without one, and is waited for", () => {
+  const [from, to] = [atRest("b"), having(atRest("b"), wrong)];
+  expect(planChange(from, to).diagnostics[0]?.message).toContain("other API server options");
+  expect(planChange(from, to, { kind: "none", acceptOutage: true }).steps).toMatchObject([
+    {
+      title: expect.stringContaining("with other options"),
+      endpoint: { interruption: "outage", reason: expect.stringContaining("while clients use it") },
+    },
+  ]);
+  expect(planChange(to, from, undefined, down).steps).toMatchObject([
+    { endpoint: { interruption: "none" }, gates: [{ ...waits, when: "after" }] },
+  ]);
+});
+
+test("C13: another machine type and other options take one restart, which names both", () => {
+  const { steps } = planChange(atRest("b c d"), having(atRest("b! c! d!"), other));
+  const restarts = steps.filter(({ kind }) => kind === "update-replica");
+  expect(restarts.map(({ title }) => /e2-standard-8.*other API server options/.test(title))).toEqual([
+    true,
+    true,
+    true,
+  ]);
+  for (const { subject } of restarts.flatMap(({ gates }) => gates)) expect(subject).toMatch(/^prod/);
+});

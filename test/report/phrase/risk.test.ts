@@ -110,7 +110,10 @@ const cases = {
   volumes: [
     () => {
       const addons = { ...three.addons, persistentDisk: true };
-      return change({ ...withNodes(3), addons }, { ...withNodes(2), addons });
+      return change(
+        { ...three, addons, workers: [poolSpec("web", { size: 3 })] },
+        { ...three, addons, workers: [poolSpec("web", { size: 2 })] },
+      );
     },
     "danger: Leaves no worker in europe-west1-d: pods whose volumes are only there cannot start",
   ],

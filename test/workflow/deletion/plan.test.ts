@@ -98,7 +98,9 @@ test("A4: load balancers go first, volumes last, and no other add-on is waited f
   const plan = await planned({ ...external(), ...disk("pvc-1") }, { withVolumes: true });
   expect(kinds(plan)).toEqual(["delete-balancers", "update-settings", "delete-cluster", "delete-volumes"]);
   expect(plan.steps[0]?.title).toContain("shop/web");
-  expect(plan.steps.flatMap(({ gates }) => gates.map(({ check }) => check))).toEqual(["balancers-gone"]);
+  expect(plan.steps[3]?.title).toBe("Delete 1 volume with its data");
+  expect(plan.steps.map(({ endpoint }) => endpoint.interruption)).toEqual(["none", "none", "outage", "none"]);
+  expect(plan.steps.flatMap(({ gates }) => gates)).toMatchObject([{ when: "after", check: "balancers-gone" }]);
   expect(said(plan)).toBe("");
 });
 
@@ -184,7 +186,10 @@ test("A4: nothing of another cluster or of Terraform is named, and no descriptio
     "global/firewalls/prod-workers": { targetTags: ["prod-worker"] },
   };
   expect(leftLines(await found(others))).toEqual([]);
-  const claim = { "kubernetes.io/created-for/pvc/namespace": "shop", "kubernetes.io/created-for/pvc/name": "\nreboot" };
+  const claim = {
+    "kubernetes.io/created-for/pvc/namespace": "shop",
+    "kubernetes.io/created-for/pvc/name": "db\nreboot",
+  };
   expect(leftLines(await found(disk("pvc-1", { description: JSON.stringify(claim) }))).join()).not.toContain("reboot");
 });
 
@@ -205,4 +210,38 @@ test("an unused address of a Service is named, although nothing shows whose it i
     expect.stringContaining("or by another one"),
     expect.stringContaining(`addresses delete ${a1}`),
   ]);
+});
+
+test("an unused address that is known to be the cluster's is named once", async () => {
+  const unused = Object.fromEntries([a1, a2].map((name) => [`${region}/addresses/${name}`, { status: "RESERVED" }]));
+  expect((await found({ ...external(), ...unused })).strays).toMatchObject([{ name: a2 }]);
+});
+
+test("R8: volumes are named by their claims, in one order however the API lists them", async () => {
+  const claim = { "kubernetes.io/created-for/pvc/namespace": "shop", "kubernetes.io/created-for/pvc/name": "db" };
+  const disks = { ...disk("pvc-2"), ...disk("pvc-1", { description: JSON.stringify(claim) }), ...disk("pvc-3") };
+  const last = (await planned(disks, { withVolumes: true })).steps.at(-1);
+  expect(last?.title).toBe("Delete 3 volumes with their data");
+  expect(last?.changes.map(({ before }) => before)).toMatchObject([
+    { description: "shop/db (pvc-1, 10 GB pd-ssd in europe-west1-b)" },
+    { name: "pvc-2" },
+    { name: "pvc-3" },
+  ]);
+});
+
+test.each<[string, object]>([
+  [`${region}/backendServices/${a2}`, { backends: [{ group: link(`${zone}/instanceGroups/k8s-ig--prod`) }] }],
+  [`${region}/targetPools/${a1}`, { healthChecks: [link("global/httpHealthChecks/k8s-prod-node")] }],
+  ["global/firewalls/k8s-prod-node-http-hc", { targetTags: ["prod-worker"] }],
+])("A4: %s is found where nothing else is left, and goes by its own name", async (path, fields) => {
+  expect(leftLines(await found({ [path]: fields }))[0]).toContain(path.split("/").at(-1));
+});
+
+test("A4: no command is made of a link that GCE would not write", async () => {
+  const selfLink = (path: string) => link(`${path}/a;reboot`);
+  const strange = {
+    ...disk("pvc-1", { selfLink: selfLink(`${zone}/disks`) }),
+    [`global/firewalls/k8s-fw-${a1}`]: { targetTags: ["prod-worker"], selfLink: selfLink("global/firewalls") },
+  };
+  expect(leftLines(await found(strange))).toEqual([]);
 });
