@@ -15,7 +15,7 @@ export default {
   // What runs only while a file is loaded would need a process for each mutant: seconds instead of milliseconds.
   ignoreStatic: true,
   // TypeScript 7 has no API that Stryker could read its configuration with.
-  ignorePatterns: ["bench", "dist", "docs", "lab", "stacks", "tsconfig.json"],
+  ignorePatterns: ["bench", "dist", "docs/images", "lab", "stacks", "tsconfig.json"],
   concurrency: 1,
   // An endless loop is found by counting; a busy machine is none.
   timeoutMS: 600_000,

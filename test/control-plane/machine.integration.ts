@@ -144,7 +144,6 @@ const service = "http://web.default.svc.cluster.local.";
       // This file has no chart.
       expect(await kubectl("get", "deployments", "--namespace=web")).toBe("");
       expect(await home()).toMatch(/^life-general-2-b-\w{4}$/);
-      await lab.until("the old Node is forgotten", async () => String(await poolNodes()) === (await home()));
     },
     patience,
   );
@@ -271,8 +270,15 @@ const service = "http://web.default.svc.cluster.local.";
         "its pod runs again",
         async () => (await kubectl("exec", "deployment/shop", "--", "echo", "open")) === "open",
       );
-      expect(await poolNodes()).toEqual([node.name]);
+      expect(await poolNodes()).toContain(node.name);
     },
+    patience,
+  );
+
+  // Last, because it takes two minutes. Until then, that Node is listed after the new one.
+  test(
+    "C2: the Node of the pool that was replaced is forgotten",
+    () => lab.until("one is left", async () => /^life-general-2-b-\w{4}$/.test(String(await poolNodes()))),
     patience,
   );
 });
