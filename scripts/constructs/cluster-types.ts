@@ -38,8 +38,16 @@ type Disk = NonNullable<NonNullable<ClusterDocument["spec"]["etcd"]>["disk"]>;
 type Filled<T> = T extends readonly (infer E)[]
   ? readonly Filled<E>[]
   : T extends object
-    ? { readonly [K in keyof T]-?: Filled<T[K]> }
+    ? { readonly [K in keyof T as Exclude<K, WithoutDefault>]-?: Filled<T[K]> } & {
+        readonly [K in keyof T as Extract<K, WithoutDefault>]: Filled<T[K]>;
+      }
     : T;
+
+/** Keys that stay absent where the file leaves them out. */
+type WithoutDefault =
+  | ("size" | "autoscale" | "serviceAccount")
+  | ("apiServer" | "groupsClaim" | "certificateAuthority" | "webhook")
+  | ("users" | "userGroups" | "verbs" | "namespaces" | "nonResourceURLs" | "group" | "resources" | "resourceNames");
 `;
 }
 

@@ -12,7 +12,7 @@ import time
 
 from quorate.kubeadm import kubelet, renewal
 from quorate.kubeadm.commands import Kubeadm
-from quorate.kubeadm.configuration import init_documents
+from quorate.kubeadm.configuration import REPLICA_PATCHES, init_documents
 from quorate.program import output, read_existing, write_file
 from quorate.settings import Settings
 from quorate.tls import PKI, credentials_in, expires_within
@@ -56,6 +56,8 @@ def expired():
 def main():
     given = json.load(sys.stdin)
     settings = Settings(**given["settings"])
+    # As the first boot does, before kubeadm writes manifests.
+    os.makedirs(REPLICA_PATCHES)
     issue(settings, 3)
     if given["rotated"]:
         let_the_kubelet_rotate()

@@ -26,7 +26,10 @@ class Cluster:
 
     def call(self, method: str, path: str, change: Any = None, **_: str):
         if path.startswith("/api/v1/pods"):
-            return {"items": [{"metadata": {"uid": pod}} for pod in self.waiting]}
+            name = path.split("%3D")[1]
+            owners = [{"kind": "ReplicaSet", "uid": "web"}]
+            pods = self.nodes[name]["pods"] if name else self.waiting
+            return {"items": [{"metadata": {"uid": pod, "ownerReferences": owners}} for pod in pods]}
         if method == "GET":
             label = path.split("labelSelector=")[1].split("&")[0].replace("%2F", "/")
             found = {name: node for name, node in self.nodes.items() if label == _POOL or node.get("draining")}
