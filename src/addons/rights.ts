@@ -14,6 +14,15 @@ export function binding(metadata: Manifest["metadata"], name: string, subject: o
   return { apiVersion: `${rbac}/v1`, kind: `${kind}Binding`, metadata, roleRef, subjects: [subject] };
 }
 
+/** A role with its binding, for the service account of the same name in `kube-system`. */
+export function ownRole(metadata: Manifest["metadata"], ...rules: readonly object[]): readonly Manifest[] {
+  const { name } = metadata;
+  return [
+    role(metadata, ...rules),
+    binding(metadata, name, { kind: "ServiceAccount", name, namespace: "kube-system" }),
+  ];
+}
+
 function kindFor({ namespace }: Manifest["metadata"]): string {
   return namespace === undefined ? "ClusterRole" : "Role";
 }

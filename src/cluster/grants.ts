@@ -1,4 +1,5 @@
 import type { ClusterSpec } from "./cluster-spec.ts";
+import { accountEmail } from "./file/names.ts";
 
 /** What an administrator allows one add-on to do in the project, once (docs/decisions/0071). */
 interface Grant {
@@ -87,7 +88,7 @@ export function grantedPermissions(grantee: Grantee): readonly string[] {
 /** Its Google service account. */
 export function googleAccount({ name, project }: ClusterSpec, grantee: Grantee) {
   const id = `${name}-${grants[grantee].account}`;
-  return { id, email: `${id}@${project}.iam.gserviceaccount.com` };
+  return { id, email: accountEmail(id, project) };
 }
 
 /** How Google knows the service accounts of a cluster: IDs of a workload identity pool and its provider, and what their tokens say. */

@@ -1,3 +1,4 @@
+import { accountEmail } from "../cluster/file/names.ts";
 import { printClusterMetadata } from "../topology/cluster-metadata.ts";
 import { gceName, logicalId, metadataKey } from "../topology/names.ts";
 import { lasting } from "../topology/settings.ts";
@@ -42,7 +43,7 @@ export function addWorkers(scope: Construct, props: WorkersProps): void {
       new SecretManagerSecretIamMember(admission, `reader-${id}`, {
         secretId: admission.certificateId,
         role: accessor,
-        member: `serviceAccount:${emailOf(id, props.topology)}`,
+        member: `serviceAccount:${accountEmail(id, props.topology.settings.project)}`,
         // No topology would explain a right that is there without a template. Nodes wait for it.
         dependsOn: templates,
       }),
@@ -51,10 +52,6 @@ export function addWorkers(scope: Construct, props: WorkersProps): void {
 }
 
 const accessor = "roles/secretmanager.secretAccessor";
-
-function emailOf(id: string, { settings }: Topology): string {
-  return `${id}@${settings.project}.iam.gserviceaccount.com`;
-}
 
 /**
  * What all nodes have in common: an account of their own, whose name API servers know, and the certificate of the cluster's CA, by
@@ -116,7 +113,7 @@ class WorkerPool extends Construct {
     const { settings } = props.topology;
     const { name: cluster, network } = settings;
     this.account = pool.serviceAccount;
-    const email = this.account ? emailOf(this.account, props.topology) : admission.account.email;
+    const email = this.account ? accountEmail(this.account, settings.project) : admission.account.email;
     this.template = identify(
       logicalId.pool(pool.name),
       new ComputeInstanceTemplate(this, "template", {

@@ -1,4 +1,5 @@
 import type { ClusterSpec } from "../cluster/cluster-spec.ts";
+import { accountEmail } from "../cluster/file/names.ts";
 import { federationOf, type Grantee, googleAccount, grantedPermissions, grants } from "../cluster/grants.ts";
 import { fileCommand } from "../cluster/quote.ts";
 import { gceName } from "../topology/names.ts";
@@ -49,5 +50,5 @@ export function provideAccount(spec: ClusterSpec, grantee: Grantee): readonly st
 /** The service accounts that nodes of pools run as. */
 function nodeAccounts({ name, project, workers }: ClusterSpec): readonly string[] {
   const ids = new Set(workers.map(({ serviceAccount }) => serviceAccount ?? gceName.workers(name)));
-  return [...ids].map((id) => `${id}@${project}.iam.gserviceaccount.com`);
+  return [...ids].map((id) => accountEmail(id, project));
 }

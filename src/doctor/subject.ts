@@ -1,4 +1,5 @@
 import type { ClusterSpec } from "../cluster/cluster-spec.ts";
+import { accountEmail } from "../cluster/file/names.ts";
 import { identities, type Role } from "./permissions.ts";
 
 /** What is looked at: a cluster that is to be, and who is to plan or apply it. */
@@ -16,6 +17,6 @@ export interface Subject {
 /** Who gets a role, as IAM names it. For a person the shell completes it. */
 export function memberOf({ spec, role, workflow }: Subject): string {
   return workflow
-    ? `serviceAccount:${identities[role].account}@${spec.project}.iam.gserviceaccount.com`
+    ? `serviceAccount:${accountEmail(identities[role].account, spec.project)}`
     : "user:$(gcloud config get account)";
 }

@@ -4,7 +4,7 @@ import { gceName } from "../../topology/names.ts";
 import type { AddOn } from "../addon.ts";
 import { anyZone, googleAccess } from "../google-access.ts";
 import { asNobody, onReplicas } from "../on-replicas.ts";
-import { binding, may, mayLead, role } from "../rights.ts";
+import { may, mayLead, ownRole } from "../rights.ts";
 
 const name = "cloud-controller-manager";
 const repository = `registry.k8s.io/cloud-provider-gcp/${name}`;
@@ -14,21 +14,18 @@ const images = {
   36: `${repository}:v36.0.7@sha256:a4cc05c7b22871ed0ecea0d6b2622123b483e8c8ad1576195243fd176c4fffa8`,
 } satisfies Record<Minor, string>;
 const metadata = { name, namespace: "kube-system" };
-const account = { kind: "ServiceAccount", ...metadata };
 const probe = { httpGet: { scheme: "HTTPS", path: "/healthz", port: 10258 }, timeoutSeconds: 5 };
 /** Where it reads the cluster's ID, by which it names what load balancers share. */
 const clusterId = "ingress-uid";
 
 const rights = [
-  role(
+  ...ownRole(
     { name },
     may("get list watch", "", "nodes services"),
     may("patch update", "", "services services/status"),
     may("create patch update", "", "events"),
   ),
-  binding({ name }, name, account),
-  role(metadata, ...mayLead(name), may("get list watch", "", "configmaps")),
-  binding(metadata, name, account),
+  ...ownRole(metadata, ...mayLead(name), may("get list watch", "", "configmaps")),
 ];
 
 /** Load balancers for Services (C3). It has no say about Nodes, which work without it (docs/decisions/0071). */

@@ -5,7 +5,7 @@ import { desiredPools } from "../../topology/workloads/pools.ts";
 import type { AddOn } from "../addon.ts";
 import { anyZone, googleAccess } from "../google-access.ts";
 import { asNobody, onReplicas } from "../on-replicas.ts";
-import { binding, may, mayLead, role } from "../rights.ts";
+import { may, mayLead, ownRole } from "../rights.ts";
 
 const repository = `registry.k8s.io/autoscaling/${name}`;
 const images = {
@@ -14,12 +14,11 @@ const images = {
   36: `${repository}:v1.36.1@sha256:461388d03eb5b55db58941ee7a81d9a619dd15302b01cbab9f5a9946715994b4`,
 } satisfies Record<Minor, string>;
 const metadata = { name, namespace: "kube-system" };
-const account = { kind: "ServiceAccount", ...metadata };
 const probe = { httpGet: { path: "/health-check", port: 8085 }, timeoutSeconds: 5 };
 const read = "get list watch";
 
 const rights = [
-  role(
+  ...ownRole(
     { name },
     // It has a scheduler inside, and reads all that one reads.
     may(read, "", "namespaces nodes persistentvolumeclaims persistentvolumes pods replicationcontrollers services"),
@@ -32,12 +31,10 @@ const rights = [
     may("create", "", "pods/eviction"),
     may("create patch", "", "events"),
   ),
-  binding({ name }, name, account),
-  role(metadata, ...mayLead(name), may("create list watch", "", "configmaps"), {
+  ...ownRole(metadata, ...mayLead(name), may("create list watch", "", "configmaps"), {
     ...may("delete get update", "", "configmaps"),
     resourceNames: [`${name}-status`],
   }),
-  binding(metadata, name, account),
 ];
 
 /** Adds nodes for pods that have none, and removes those that nobody needs (C2). Its pods elect a leader (A10). */

@@ -1,6 +1,6 @@
 import type { AddOn } from "../addon.ts";
 import { asNobody, onReplicas } from "../on-replicas.ts";
-import { binding, may, rbac, role } from "../rights.ts";
+import { binding, may, ownRole, rbac, role } from "../rights.ts";
 
 const name = "metrics-server";
 const image =
@@ -38,8 +38,7 @@ export const metricsServer: AddOn = {
   isWanted: ({ addons }) => addons.metricsServer,
   manifests: () => [
     { apiVersion: "v1", kind: "ServiceAccount", metadata },
-    role({ name }, reading(""), may("get", "", "nodes/metrics")),
-    binding({ name }, name, account),
+    ...ownRole({ name }, reading(""), may("get", "", "nodes/metrics")),
     binding({ name: `${name}:ask-who-may` }, "system:auth-delegator", account),
     binding(metadata, "extension-apiserver-authentication-reader", account),
     role({ name: `${name}:view`, labels: { [`${rbac}/aggregate-to-view`]: "true" } }, reading(group)),

@@ -3,17 +3,16 @@ import { volumeLabel } from "../../cluster/grants.ts";
 import type { Manifest } from "../addon.ts";
 import { anyZone, googleAccess } from "../google-access.ts";
 import { asNobody, onReplicas } from "../on-replicas.ts";
-import { binding, may, mayLead, role } from "../rights.ts";
+import { may, mayLead, ownRole } from "../rights.ts";
 import { container, driverName } from "./driver.ts";
 
 const name = "persistent-disk";
 const metadata = { name, namespace: "kube-system" };
-const account = { kind: "ServiceAccount", ...metadata };
 const storage = "storage.k8s.io";
 const lease = driverName.replaceAll(".", "-");
 
 const rights = [
-  role(
+  ...ownRole(
     { name },
     may("get list watch", "", "nodes persistentvolumes persistentvolumeclaims"),
     may("create delete patch update", "", "persistentvolumes"),
@@ -22,9 +21,7 @@ const rights = [
     may("get list watch", storage, "csinodes storageclasses volumeattachments volumeattributesclasses"),
     may("patch", storage, "volumeattachments volumeattachments/status"),
   ),
-  binding({ name }, name, account),
-  role(metadata, ...mayLead(lease, `external-attacher-leader-${lease}`, `external-resizer-${lease}`)),
-  binding(metadata, name, account),
+  ...ownRole(metadata, ...mayLead(lease, `external-attacher-leader-${lease}`, `external-resizer-${lease}`)),
 ];
 
 /** Operations of GCE may take minutes. */

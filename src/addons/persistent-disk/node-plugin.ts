@@ -1,6 +1,6 @@
 import type { Manifest } from "../addon.ts";
 import { confined, replicaLabel } from "../on-replicas.ts";
-import { binding, may, role } from "../rights.ts";
+import { may, ownRole } from "../rights.ts";
 import { container, driverName } from "./driver.ts";
 
 const name = "persistent-disk-node";
@@ -42,8 +42,7 @@ const offReplicas = { nodeSelectorTerms: [{ matchExpressions: [{ key: replicaLab
 /** What formats and mounts disks, on each worker. It has no rights at Google. */
 export const nodePlugin: readonly Manifest[] = [
   { apiVersion: "v1", kind: "ServiceAccount", metadata },
-  role({ name }, may("get", "", "nodes")),
-  binding({ name }, name, { kind: "ServiceAccount", ...metadata }),
+  ...ownRole({ name }, may("get", "", "nodes")),
   {
     apiVersion: "apps/v1",
     kind: "DaemonSet",

@@ -111,3 +111,8 @@ export function nameProblem(format: NameFormat, name: string): Problem | undefin
   if (name.length <= format.maxLength && format.pattern.test(name)) return undefined;
   return { code: format.code, message: `${quote(name)} is not ${format.what}`, remedy: format.remedy };
 }
+
+/** The address of a project's service account. */
+export function accountEmail(id: string, project: string): string {
+  return `${id}@${project}.iam.gserviceaccount.com`;
+}
