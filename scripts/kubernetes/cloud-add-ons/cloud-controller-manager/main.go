@@ -1,4 +1,4 @@
-// A cloud controller manager of Kubernetes' own controllers and Google's provider. Google's program is no Go module that can be built.
+// A cloud controller manager of Kubernetes' own controllers and Google's provider. It stands in for Google's own program.
 package main
 
 import (

@@ -1,4 +1,4 @@
-// A stand-in for Kubernetes' external-attacher, whose current releases are no Go modules. It makes the same calls of the driver, for
+// A stand-in for Kubernetes' external-attacher, which it has not been compared with. It lets the driver attach and detach
 // volumes with a file system and one writer.
 package main
 
