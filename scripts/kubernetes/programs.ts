@@ -3,6 +3,7 @@ import { join } from "node:path";
 import { etcdVersion } from "../../src/topology/desired.ts";
 import { buildOnce } from "../go/build-once.ts";
 import { goBuild } from "../go/go-build.ts";
+import { goSources } from "../go/go-sources.ts";
 import { findGo, requiredGoVersion } from "../go/go-toolchain.ts";
 
 /** The versions that modules beside this file are. etcd's is the one that new clusters run. */
@@ -130,7 +131,7 @@ async function ensurePrograms(kind: string, modules: readonly Module[], log: Opt
       const [goMod, goSum] = await Promise.all(
         ["go.mod", "go.sum"].map((file) => readFile(join(directory, file), "utf8")),
       );
-      return { goMod: goMod ?? "", goSum, flags, packages };
+      return { goMod: goMod ?? "", goSum, flags, packages, ...(await goSources(directory)) };
     }),
   );
   const go = await findGo(requiredGoVersion(sources.map(({ goMod }) => goMod).join("\n")), whole);
