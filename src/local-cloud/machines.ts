@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from "node:util";
 import { loadBalancedGroups } from "./compute/in-use.ts";
 import type { Instance } from "./compute/instances/instance.ts";
 import { lastPart, placeOf } from "./compute/resource.ts";
@@ -44,7 +45,7 @@ export function notify(driver: Driver, before: readonly Machine[], after: readon
     if (old === undefined) driver.created(machine);
     else {
       if (old.running !== machine.running) machine.running ? driver.started(machine) : driver.stopped(machine);
-      if (JSON.stringify(old.metadata) !== JSON.stringify(machine.metadata)) driver.metadataChanged(machine);
+      if (!isDeepStrictEqual(old.metadata, machine.metadata)) driver.metadataChanged(machine);
       if (old.loadBalanced !== machine.loadBalanced) driver.membershipChanged(machine);
     }
   }

@@ -28,7 +28,7 @@ export function startOperation(
   const settled = durationMs === 0;
   const failure = fails === undefined ? {} : settled ? { error: fails } : { fails };
   const operation: Operation = { key, call, effect, insertedAt: now, durationMs, settled, ...failure };
-  store.operations.set(key, operation);
+  keep(store, operation);
   const [oldest] = store.operations.entries();
   if (oldest?.[1].settled && store.operations.entries().length > keptOperations) store.operations.delete(oldest[0]);
   return operation;
@@ -42,8 +42,14 @@ export function effectTime(operation: Operation): number {
 /** Lets the change happen, checked again: the cloud may not be as it was when the call came. */
 export function settleOperation(store: Store, operation: Operation, now: number): Operation {
   const settled = { ...operation, ...attempt(store, operation, now), settled: true };
-  store.operations.set(operation.key, settled);
+  keep(store, settled);
   return settled;
+}
+
+/** Nobody needs the body of a call that is settled. Many have a startup script in it, which would be saved with every later call. */
+function keep(store: Store, operation: Operation): void {
+  const { key, call, settled } = operation;
+  store.operations.set(key, settled ? { ...operation, call: { ...call, body: undefined } } : operation);
 }
 
 function attempt(store: Store, operation: Operation, now: number): Partial<Operation> {

@@ -1,4 +1,4 @@
-import { createHash } from "node:crypto";
+import { hash } from "node:crypto";
 import * as z from "zod";
 import { invalid } from "../cloud-error.ts";
 
@@ -82,9 +82,14 @@ function withoutNulls(value: unknown): unknown {
   return Object.fromEntries(present.map(([key, field]) => [key, withoutNulls(field)]));
 }
 
+/** Rows never change, and an instance with its startup script is read far more often than it is written. */
+const fingerprints = new WeakMap<object, string>();
+
 /** A fingerprint: equal for equal values, as GCE's are for metadata, tags and labels. */
-export function fingerprint(value: unknown): string {
-  return createHash("sha256").update(JSON.stringify(value)).digest("base64").slice(0, 11).concat("=");
+export function fingerprint(value: object): string {
+  const found = fingerprints.get(value) ?? `${hash("sha256", JSON.stringify(value), "base64").slice(0, 11)}=`;
+  fingerprints.set(value, found);
+  return found;
 }
 
 /** What GET answers for any resource: its fields without `key`, with self link, kind and scope. */
