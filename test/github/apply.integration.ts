@@ -23,7 +23,7 @@ beforeAll(async () => {
 }, 900_000);
 afterAll(async () => {
   await closeWorld(world);
-  await clouded.cloud.stop();
+  await clouded.stop();
 });
 
 const usual = "203.0.113.0/24";

@@ -49,7 +49,7 @@ beforeAll(async () => {
 }, 900_000);
 afterAll(async () => {
   await closeWorld(world);
-  await clouded.cloud.stop();
+  await clouded.stop();
 });
 
 describe("D3, D4: a fork's pull request, and those who may write", () => {
@@ -148,7 +148,7 @@ describe("D9: two runs at once on one cluster", () => {
       const { number, ...opened } = await world.openPullRequest({ by: "wren", files: life("192.0.2.0/24") });
       await run("changes", opened);
       const { push } = await world.merge(number);
-      const once = () => act(world, push, { inputs: job, environment: clouded.environment, timeoutMs: patience });
+      const once = () => act(world, push, { inputs: job, environment: clouded.withOwnProvider, timeoutMs: patience });
       const both = await Promise.all([once(), once()]);
       expect(both.map(({ outputs }) => outputs["result"]).sort()).toEqual(["applied", "no-changes"]);
       expect(both.map(({ code }) => code)).toEqual([0, 0]);

@@ -38,7 +38,7 @@ beforeAll(async () => {
 }, 900_000);
 afterAll(async () => {
   await closeWorld(world);
-  await clouded.cloud.stop();
+  await clouded.stop();
 });
 
 describe("D7: somebody changes by hand what Quorate has made", () => {

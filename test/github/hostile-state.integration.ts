@@ -33,7 +33,7 @@ const inputs = {
 const run = async (event: Event, more: Readonly<Record<string, string>> = {}) =>
   act(world, event, {
     inputs: { ...inputs, ...more },
-    environment: { ...clouded.environment, ...registry.environment },
+    environment: { ...clouded.withOwnProvider, ...registry.environment },
     timeoutMs: patience,
   });
 
@@ -61,7 +61,7 @@ beforeAll(async () => {
 }, 900_000);
 afterAll(async () => {
   await closeWorld(world);
-  await clouded.cloud.stop();
+  await clouded.stop();
   await registry.remove();
 });
 

@@ -54,7 +54,7 @@ beforeAll(async () => {
 }, 900_000);
 afterAll(async () => {
   await closeWorld(world);
-  await clouded.cloud.stop();
+  await clouded.stop();
 });
 
 describe("D4: what the reviewers of an environment approve is what is applied", () => {

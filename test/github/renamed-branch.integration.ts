@@ -15,7 +15,7 @@ beforeAll(async () => {
 }, 900_000);
 afterAll(async () => {
   await closeWorld(world);
-  await clouded.cloud.stop();
+  await clouded.stop();
 });
 
 test(

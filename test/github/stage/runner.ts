@@ -1,6 +1,7 @@
 import { mkdir, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
+import { compileCache } from "../../kit/run/compile-cache.ts";
 import { Run } from "../../kit/run/run.ts";
 import { readFileCommand } from "../runner/file-command.ts";
 import { type Log, readLog } from "../runner/log.ts";
@@ -62,6 +63,7 @@ export async function startStep(step: Step): Promise<RunningStep> {
     env: {
       PATH: [dirname(process.execPath), process.env["PATH"]].join(":"),
       HOME: home,
+      ...compileCache,
       CI: "true",
       GITHUB_ACTIONS: "true",
       GITHUB_ACTION_PATH: step.action,

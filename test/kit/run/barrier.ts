@@ -1,5 +1,13 @@
 import { once } from "node:events";
-import { createServer, type IncomingMessage, type Server, type ServerResponse } from "node:http";
+import {
+  Agent,
+  createServer,
+  type IncomingHttpHeaders,
+  type IncomingMessage,
+  request,
+  type Server,
+  type ServerResponse,
+} from "node:http";
 
 /** A call on its way to the cloud. */
 export interface PassingCall {
@@ -37,6 +45,7 @@ export class Barrier {
   readonly calls: Pick<PassingCall, "method" | "path">[] = [];
   readonly #server: Server;
   readonly #target: string;
+  readonly #agent = new Agent({ keepAlive: true });
   #traps: Trap[] = [];
 
   private constructor(server: Server, target: string) {
@@ -78,6 +87,7 @@ export class Barrier {
 
   async close(): Promise<void> {
     for (const trap of this.#traps) trap.cut();
+    this.#agent.destroy();
     this.#server.closeAllConnections();
     this.#server.close();
     await once(this.#server, "close");
@@ -87,9 +97,7 @@ export class Barrier {
     try {
       const { method = "GET", url: path = "/" } = incoming;
       this.calls.push({ method, path });
-      const chunks: Buffer[] = [];
-      for await (const chunk of incoming as AsyncIterable<Buffer>) chunks.push(chunk);
-      const content = Buffer.concat(chunks);
+      const content = Buffer.concat(await incoming.toArray());
       const call = { method, path, body: content.toString() };
       const trap = this.#traps.find((each) => each.matches(call));
       this.#traps = this.#traps.filter((each) => each !== trap);
@@ -99,26 +107,26 @@ export class Barrier {
         return trap.outcome;
       };
       if (!(await holdIf("before"))) return void response.destroy();
-      const answer = await this.#forward(method, path, incoming, content);
-      const answered = Buffer.from(await answer.arrayBuffer());
+      const answer = await this.#forward(incoming, content);
+      const answered = Buffer.concat(await answer.toArray());
       if (!(await holdIf("after"))) return void response.destroy();
-      const headers = [...answer.headers].filter(([name]) => !/^(connection|keep-alive|transfer-encoding)$/.test(name));
-      response.writeHead(answer.status, Object.fromEntries(headers)).end(method === "HEAD" ? undefined : answered);
+      response.writeHead(answer.statusCode ?? 502, endToEnd(answer.headers)).end(answered);
     } catch {
       // One of the two ends has gone away.
       response.destroy();
     }
   }
 
-  #forward(method: string, path: string, { headers }: IncomingMessage, content: Buffer): Promise<Response> {
-    const kept = Object.entries(headers).filter(
-      ([name]) => !/^(host|connection|content-length|transfer-encoding|expect|accept-encoding)$/.test(name),
-    );
-    return fetch(`${this.#target}${path}`, {
-      method,
-      headers: Object.fromEntries(kept.map(([name, value]) => [name, String(value)])),
-      redirect: "manual",
-      ...(content.length > 0 ? { body: content } : {}),
+  #forward({ method, url, headers }: IncomingMessage, content: Buffer): Promise<IncomingMessage> {
+    const options = { method, headers: endToEnd(headers), agent: this.#agent };
+    return new Promise((resolve, reject) => {
+      request(`${this.#target}${url}`, options, resolve).on("error", reject).end(content);
     });
   }
+}
+
+/** Without the headers that are about one connection. */
+function endToEnd(headers: IncomingHttpHeaders): IncomingHttpHeaders {
+  const hopByHop = /^(host|connection|keep-alive|transfer-encoding|expect)$/;
+  return Object.fromEntries(Object.entries(headers).filter(([name]) => !hopByHop.test(name)));
 }

@@ -6,7 +6,7 @@ const longestLifeMs = 3_600_000;
 /** What the provider tells a person to set. */
 const attachment = /TF_REATTACH_PROVIDERS='(.*)'/;
 
-/** A google provider that serves all Terraform runs of a workbench, one after another. */
+/** A google provider that serves all Terraform runs of a test, one after another. */
 export class SharedProvider {
   readonly #program: string;
   readonly #environment: NodeJS.ProcessEnv;

@@ -1,7 +1,6 @@
 import { cp, mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
-import { compiledFolder } from "../../../src/cli/launch/keep-compiled.ts";
 import type { DriverFactory } from "../../../src/local-cloud/driver.ts";
 import type { JournalEntry } from "../../../src/local-cloud/journal.ts";
 import { environmentOf, type LocalCloud, startLocalCloud } from "../../../src/local-cloud/local-cloud.ts";
@@ -11,6 +10,7 @@ import { clusterText, project, type Wanted } from "../cluster/cluster-text.ts";
 import { ensureGoogleProvider } from "../google-provider.ts";
 import { providerEnvironment } from "../provider-environment.ts";
 import { Barrier } from "./barrier.ts";
+import { compileCache } from "./compile-cache.ts";
 import { killTree } from "./process-tree.ts";
 import { program } from "./program.ts";
 import { type Ended, Run } from "./run.ts";
@@ -64,10 +64,8 @@ export class Workbench {
       ...(identities === undefined ? {} : { identities }),
     });
     const barrier = await Barrier.before(cloud.url);
-    // Each has a home of its own, and would compile everything anew.
-    const compiled = compiledFolder(process.env);
     const environment = {
-      ...(compiled === undefined ? {} : { NODE_COMPILE_CACHE: compiled }),
+      ...compileCache,
       PATH: [dirname(process.execPath), process.env["PATH"]].join(":"),
       HOME: directory,
       ...environmentOf(barrier.url),
