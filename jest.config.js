@@ -19,6 +19,7 @@ const base = {
  */
 export default {
   maxWorkers: "100%",
+  testSequencer: "<rootDir>/scripts/test/sequencer.ts",
   // Against tests that hang. How fast a machine is, and what else it does, must fail none.
   testTimeout: 300_000,
   projects: [

@@ -3,12 +3,14 @@
  * `N passed, N failed`, with `, N skipped` when there are any; exit code 1 if anything failed.
  */
 import { spawn } from "node:child_process";
+import { randomUUID } from "node:crypto";
 import { mkdtemp, readdir, rm, stat } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { findTerraform } from "../src/terraform/binary.ts";
 import { ensureGoogleProvider } from "./ensure-google-provider.ts";
 import { ensureHelm } from "./kubernetes/programs.ts";
+import { processorShare } from "./test/processor-share.ts";
 import { jestTally, sum, type Tally, tallyPhrase } from "./test/tally.ts";
 
 const root = join(import.meta.dirname, "..");
@@ -37,24 +39,24 @@ const checks: readonly [name: string, check: () => Promise<Tally>][] = [
   ["Unit tests", () => jest("unit")],
   ["Unit tests of thousands of cases", () => jest("thorough")],
   ["Bundle", bundle],
-  // Most of their time they wait for the google provider, which waits for GCE.
-  ["Integration tests", () => jest("integration", "--maxWorkers=3", `--testPathIgnorePatterns=${realOnes}`)],
-  // etcd elects another leader where it has to wait for a processor.
-  ["Integration tests of real control planes", () => jest("integration", "--maxWorkers=1", realOnes)],
+  ["Integration tests", integration],
 ];
 
-const tallies: [name: string, tally: Tally][] = [];
+const tallies: [name: string, tally: Tally, seconds: number][] = [];
 try {
   for (const [name, check] of checks) {
     console.log(`\n── ${name}`);
-    tallies.push([name, await check().catch(report)]);
+    const start = performance.now();
+    const tally = await check().catch(report);
+    tallies.push([name, tally, Math.round((performance.now() - start) / 1000)]);
   }
 } finally {
   await rm(reports, { recursive: true, force: true });
 }
 
 console.log("\n── Summary");
-for (const [name, tally] of tallies) console.log(`${tally.failed > 0 ? "✗" : "✓"} ${name}: ${tallyPhrase(tally)}`);
+for (const [name, tally, seconds] of tallies)
+  console.log(`${tally.failed > 0 ? "✗" : "✓"} ${name} (${seconds} s): ${tallyPhrase(tally)}`);
 const total = sum(tallies.map(([, tally]) => tally));
 console.log(`\n${tallyPhrase(total)}`);
 process.exitCode = total.failed > 0 ? 1 : 0;
@@ -104,16 +106,23 @@ async function controlPlanes(): Promise<Tally> {
   return command(process.execPath, "scripts/ensure-lab.ts", "machines");
 }
 
-async function jest(project: string, ...options: string[]): Promise<Tally> {
-  const outputFile = join(reports, `${project}.json`);
-  const exitCode = await run(process.execPath, [
-    "--experimental-vm-modules",
-    "--disable-warning=ExperimentalWarning",
-    join("node_modules", "jest", "bin", "jest.js"),
-    ...["--selectProjects", project, "--json", "--outputFile", outputFile],
-    ...options,
-  ]);
-  return jestTally(outputFile, exitCode);
+/**
+ * Real control planes wait most of their time, but etcd elects another leader where it has to wait for a processor. So the other
+ * tests run beside them only if they can be held to one share.
+ */
+async function integration(): Promise<Tally> {
+  const share = await processorShare();
+  const real = () => jest("integration", ["--maxWorkers=1", realOnes]);
+  // Most of their time they wait for the google provider, which waits for GCE.
+  const others = () => jest("integration", ["--maxWorkers=7", `--testPathIgnorePatterns=${realOnes}`], share?.launcher);
+  if (share === undefined) return sum([await others(), await real()]);
+  return sum(await Promise.all([others(), real()]).finally(() => share.remove().catch(console.error)));
+}
+
+async function jest(project: string, options: string[] = [], launcher: readonly string[] = []): Promise<Tally> {
+  const outputFile = join(reports, `${randomUUID()}.json`);
+  const [program = "", ...args] = [...launcher, process.execPath, "scripts/jest.ts", project, ...options];
+  return jestTally(outputFile, await run(program, [...args, "--json", "--outputFile", outputFile]));
 }
 
 /** Not into dist: the integration tests look whether what is committed there is current. */
