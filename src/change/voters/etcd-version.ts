@@ -9,5 +9,6 @@ export function oldestEtcd(topology: Topology): string | undefined {
   const versions = voting(topology)
     .of(topology)
     .flatMap(({ etcdVersion }) => etcdVersion ?? []);
-  return versions.toSorted((a, b) => a.localeCompare(b, "en", { numeric: true }))[0];
+  // Nearly always there is one. Comparing it with itself took a third of the planner's time.
+  return [...new Set(versions)].toSorted((a, b) => a.localeCompare(b, "en", { numeric: true }))[0];
 }
