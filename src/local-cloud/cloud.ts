@@ -168,7 +168,7 @@ export class Cloud {
     const { store, clock } = this;
     return {
       clock,
-      machines: () => this.#machines,
+      machines: () => machinesOf(store),
       network: () => networkOf(store),
       diskExists: (id) => store.disks.values().some((disk) => disk.id === id),
       guestAttributes: (machine) => store.guestAttributes.get(machine.id) ?? {},
