@@ -46,7 +46,7 @@ const edges = {
   "local-cloud": { imports: ["cluster", "topology"], modules: [...anyBuiltin, "yaml", "zod"] },
   rehearse: {
     imports: ["topology", "report", "local-cloud"],
-    modules: ["node:https", "node:timers/promises", "yaml", "zod"],
+    modules: ["node:https", "node:timers/promises", "node:tls", "yaml", "zod"],
   },
   workflow: {
     imports: ["cluster", "topology", "plan", "constructs", "probe", "propose", "report", "terraform"],

@@ -1,4 +1,5 @@
 import { request } from "node:https";
+import { createSecureContext, type SecureContext } from "node:tls";
 import { parse } from "yaml";
 import * as z from "zod";
 
@@ -21,7 +22,7 @@ export interface Answer {
  */
 export class KubeClient {
   readonly #server: string;
-  readonly #tls: { readonly ca: Buffer; readonly cert: Buffer; readonly key: Buffer };
+  readonly #tls: SecureContext;
   readonly #timeoutMs: number;
 
   /** Throws for a kubeconfig that does not hold one cluster and one user with a client certificate. */
@@ -30,18 +31,18 @@ export class KubeClient {
     const [{ cluster }] = clusters;
     const [{ user }] = users;
     this.#server = cluster.server;
-    this.#tls = {
+    this.#tls = createSecureContext({
       ca: Buffer.from(cluster["certificate-authority-data"], "base64"),
       cert: Buffer.from(user["client-certificate-data"], "base64"),
       key: Buffer.from(user["client-key-data"], "base64"),
-    };
+    });
     this.#timeoutMs = timeoutMs;
   }
 
   /** Watches what is at a path until the connection ends, or brings nothing for so long that it must be dead. Never rejects. */
   watch(path: string, signal: AbortSignal): Promise<void> {
     return new Promise((resolve) => {
-      const options = { agent: false, signal, timeout: this.#timeoutMs, ...this.#tls };
+      const options = { agent: false, signal, timeout: this.#timeoutMs, secureContext: this.#tls };
       const outgoing = request(new URL(`${path}?watch=true`, this.#server), options, (incoming) => incoming.resume());
       outgoing.once("timeout", () => outgoing.destroy());
       outgoing.once("error", () => {});
@@ -56,7 +57,7 @@ export class KubeClient {
     const signal = AbortSignal.timeout(this.#timeoutMs);
     return new Promise((resolve, reject) => {
       const headers = text === undefined ? {} : { "content-type": "application/json" };
-      const options = { method, headers, agent: false, signal, ...this.#tls };
+      const options = { method, headers, agent: false, signal, secureContext: this.#tls };
       const outgoing = request(new URL(path, this.#server), options, (incoming) => {
         const chunks: Buffer[] = [];
         incoming.on("data", (chunk: Buffer) => chunks.push(chunk));
