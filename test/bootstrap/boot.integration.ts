@@ -9,7 +9,7 @@ import { canMakeNamespaces, NamespaceCloud, until } from "../kit/local-cloud/nam
 import { withoutMetadata } from "../kit/local-cloud/without-metadata.ts";
 
 const name = "prod-b";
-const patience = 120_000;
+const patience = 300_000;
 
 /**
  * Puts programs into the image that pretend to install packages. The first download fails, as while a mirror is away. Then

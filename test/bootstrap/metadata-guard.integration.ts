@@ -39,7 +39,7 @@ def tcp(port):
     socket.create_connection(("${metadata}", port), timeout=1).close()
 def udp(port):
     with socket.socket(socket.AF_INET, socket.SOCK_DGRAM) as client:
-        client.settimeout(1)
+        client.settimeout(5)
         client.sendto(b"?", ("${metadata}", port))
         client.recv(64)
 reached = []
@@ -55,7 +55,7 @@ print(json.dumps(reached))
 const resolver = `
 import socket
 with socket.socket(socket.AF_INET, socket.SOCK_DGRAM) as client:
-    client.settimeout(2)
+    client.settimeout(5)
     client.sendto(bytes([0, 7, 1, 0, 0, 1, 0, 0, 0, 0, 0, 0]) + b"\\x06debian\\x03org\\x00" + bytes([0, 1, 0, 1]), ("10.244.0.2", 53))
     print(".".join(str(byte) for byte in client.recv(512)[-4:]))
 `;

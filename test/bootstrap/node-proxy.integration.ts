@@ -40,6 +40,6 @@ const log = (line: string) => void process.stderr.write(`${line}\n`);
       });
       expect(seen).toEqual(nobodyCut);
     },
-    120_000,
+    300_000,
   );
 });

@@ -19,7 +19,7 @@ const program = join(import.meta.dirname, "../../src/cli.ts");
 const log = (line: string) => void process.stderr.write(`${line}\n`);
 const gateSeconds = "300";
 const patienceMs = 600_000;
-/** Clients that ask more often tell no more, and take half of a small machine. */
+/** Clients and tests that ask more often tell no more, and take half of a small machine. */
 const pauseMs = 400;
 
 const consoleLines = 15;
@@ -120,7 +120,7 @@ export class ControlPlaneLab {
 
   /** Waits, for a bounded time, until something holds. What fails meanwhile, as an API that is not up yet does, is no end. */
   async until(what: string | (() => string), holds: () => Promise<boolean>): Promise<void> {
-    for (const deadline = Date.now() + patienceMs; ; await pause(200)) {
+    for (const deadline = Date.now() + patienceMs; ; await pause(pauseMs)) {
       let failure = "";
       const held = await holds().catch((error: unknown) => {
         failure = `\n${error instanceof Error ? error.message : String(error)}`;

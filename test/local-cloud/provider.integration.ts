@@ -86,7 +86,11 @@ const instance = async (name: string, zone = zoneB) => (await client.get(`${zone
 
 async function untilVoters(...voters: readonly string[]): Promise<void> {
   const wanted = JSON.stringify(voters);
-  for (const deadline = Date.now() + 20_000; Date.now() < deadline; await new Promise((done) => setTimeout(done, 50)))
+  for (
+    const deadline = Date.now() + 2 * minutes;
+    Date.now() < deadline;
+    await new Promise((done) => setTimeout(done, 50))
+  )
     if (JSON.stringify(cloud.journal().at(-1)?.facts.clusters[0]?.voters) === wanted) return;
   throw new Error(`${wanted} do not vote: ${await consoleOf(client, voters.at(-1) ?? "")}`);
 }

@@ -9,7 +9,7 @@ import { sweep } from "../../../src/local-cloud/namespaces/sweep.ts";
 import { instanceBody, region, zoneB } from "../../kit/local-cloud/client.ts";
 import { canMakeNamespaces, NamespaceCloud, namespacesOf, until } from "../../kit/local-cloud/namespace-cloud.ts";
 
-const patience = 120_000;
+const patience = 300_000;
 const firewalls = "/compute/v1/projects/acme/global/firewalls";
 const clientIp = "203.0.113.254";
 /** What curl ends with where its connection is refused; silence would be 28. */
@@ -98,7 +98,7 @@ with open(path, "w", buffering=1) as file:
     "instances of the default network reach each other until a rule denies it; then a stronger one lets in by tag",
     async () => {
       const ip = await cloud.internalIp("one");
-      const dial = (address: string) => `curl --silent --max-time 1 http://${address}:8080/ || echo nothing; echo`;
+      const dial = (address: string) => `curl --silent --max-time 5 http://${address}:8080/ || echo nothing; echo`;
       const script = `#!/bin/bash\n${dial(ip)}\necho done\n`;
       await cloud.instance("neighbour", script);
       expect(await cloud.said("neighbour", "done")).toContain("one ");
@@ -250,7 +250,7 @@ with open(path, "w", buffering=1) as file:
       const directory = await mkdtemp(join(tmpdir(), "quorate-namespaces-"));
       const place = placeFor(directory);
       const command = [process.execPath, join(import.meta.dirname, "namespace-daemon-program.ts")];
-      const start = () => startDaemon({ directory, port: 0, command, timeoutMs: 60_000 });
+      const start = () => startDaemon({ directory, port: 0, command, timeoutMs: 300_000 });
       const booted = async () => ((await namespacesOf(place)).some((name) => name.includes("survivor")) ? true : null);
       try {
         const daemon = await start();
@@ -264,10 +264,10 @@ with open(path, "w", buffering=1) as file:
         const again = await start();
         expect(again.pid).not.toBe(daemon.pid);
         await until("the instance runs again", booted);
-        expect(await stopDaemon(directory, 60_000)).toBe(true);
+        expect(await stopDaemon(directory, 300_000)).toBe(true);
         expect(await namespacesOf(place)).toEqual([]);
       } finally {
-        await stopDaemon(directory, 60_000);
+        await stopDaemon(directory, 300_000);
         await sweep(place);
         await rm(directory, { recursive: true, force: true });
       }

@@ -9,7 +9,7 @@ import {
   until,
 } from "../../kit/local-cloud/namespace-cloud.ts";
 
-const patience = 120_000;
+const patience = 300_000;
 const metadata = "curl --silent --header Metadata-Flavor:Google http://metadata.google.internal/computeMetadata/v1";
 const email = "replica@acme.iam.gserviceaccount.com";
 

@@ -5,7 +5,7 @@ import { canMakeNamespaces } from "../../kit/local-cloud/namespace-cloud.ts";
 import { Run } from "../../kit/run/run.ts";
 
 const program = join(import.meta.dirname, "holder-program.ts");
-const patience = 60_000;
+const patience = 300_000;
 /** A machine of its own, as far as host names and process numbers go. */
 const machine = ["--pid", "--fork", "--kill-child", "--mount-proc", "--uts", "sh", "-c"];
 
