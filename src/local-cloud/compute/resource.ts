@@ -1,4 +1,4 @@
-import { hash } from "node:crypto";
+import { createHash } from "node:crypto";
 import * as z from "zod";
 import { invalid } from "../cloud-error.ts";
 
@@ -87,7 +87,9 @@ const fingerprints = new WeakMap<object, string>();
 
 /** A fingerprint: equal for equal values, as GCE's are for metadata, tags and labels. */
 export function fingerprint(value: object): string {
-  const found = fingerprints.get(value) ?? `${hash("sha256", JSON.stringify(value), "base64").slice(0, 11)}=`;
+  const found =
+    fingerprints.get(value) ??
+    createHash("sha256").update(JSON.stringify(value)).digest("base64").slice(0, 11).concat("=");
   fingerprints.set(value, found);
   return found;
 }
