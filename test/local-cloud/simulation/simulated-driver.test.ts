@@ -196,6 +196,13 @@ describe("failures", () => {
     expect(facts()).toMatchObject({ aliveVoters: ["a", "b"] });
   });
 
+  test("the journal shows a voter as lost with the very call that stops it, which safety rules blame then", async () => {
+    await grow("a", "b", "c");
+    await local.client.create(`${zoneB}/instances/c/stop`, {});
+    const call = local.client.cloud.journal().findLast(({ kind }) => kind === "call");
+    expect(call?.facts.clusters[0]?.aliveVoters).toEqual(["a", "b"]);
+  });
+
   test("a reboot keeps the membership, because the data disk does", async () => {
     await grow("a", "b", "c");
     const before = await reportOf(local.client, "c");
