@@ -51,7 +51,7 @@ function install(
     .replace(pinned("kubernetes"), known.kubernetes);
   write("script", text);
   const env = { PATH: [join(root, "bin"), "/usr/bin", "/bin"].join(delimiter) };
-  return spawnSync("bash", [join(root, "script"), "1.36.3", ...others], { encoding: "utf8", env, timeout: 300_000 });
+  return spawnSync("bash", [join(root, "script"), "1.36.3", ...others], { encoding: "utf8", env, timeout: 240_000 });
 }
 
 /** Fingerprints of the keys that apt trusts for a repository. */

@@ -40,6 +40,5 @@ const log = (line: string) => void process.stderr.write(`${line}\n`);
       });
       expect(seen).toEqual(nobodyCut);
     },
-    300_000,
   );
 });

@@ -35,7 +35,7 @@ function say(): Promise<string> {
     QUORATE_KUBEADM_INIT_FLAGS: "--ignore-preflight-errors=CRI,ContainerRuntimeVersion,ImagePull,SystemVerification",
   };
   return new Promise((resolve) => {
-    const run = execFile("unshare", words, { env, timeout: 300_000 }, (_, out, error) => resolve(out + error));
+    const run = execFile("unshare", words, { env, timeout: 240_000 }, (_, out, error) => resolve(out + error));
     run.stdin?.end(JSON.stringify(instanceSettings));
   });
 }
@@ -46,5 +46,4 @@ function say(): Promise<string> {
     const said = await say();
     expect([said, said.match(/(?<=ERROR )[^\]]+/g)]).toEqual([said, ["FileContent--proc-sys-net-ipv4-ip_forward"]]);
   },
-  300_000,
 );

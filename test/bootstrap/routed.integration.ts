@@ -40,5 +40,5 @@ const log = (line: string) => void process.stderr.write(`${line}\n`);
       "both again": true,
       "without the second": true,
     });
-  }, 300_000);
+  });
 });

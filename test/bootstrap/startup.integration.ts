@@ -28,7 +28,7 @@ function start(): string {
   write("script", startupScript().replaceAll(/(?<=[ =])(?=\/(etc|var\/lib)\/)/g, root));
   const path = [join(root, "bin"), "/usr/bin", "/bin"].join(delimiter);
   // As the service of GCE that runs it: without HOME.
-  return execFileSync("bash", [join(root, "script")], { encoding: "utf8", env: { PATH: path }, timeout: 300_000 });
+  return execFileSync("bash", [join(root, "script")], { encoding: "utf8", env: { PATH: path }, timeout: 240_000 });
 }
 
 /** Files below a folder of `root`. */

@@ -13,7 +13,7 @@ export function python(program: string, input: unknown, env: NodeJS.ProcessEnv =
     const child = execFile(
       "python3",
       ["-B", ...script],
-      { env: { ...process.env, PYTHONPATH: modules, ...env }, timeout: 300_000 },
+      { env: { ...process.env, PYTHONPATH: modules, ...env }, timeout: 240_000 },
       (error, stdout, stderr) => {
         if (error) return reject(new Error(stderr || error.message));
         try {

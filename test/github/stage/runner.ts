@@ -19,7 +19,7 @@ export interface Step {
   readonly workspace: string;
   /** The rest of what the runner sets, and what the workflow's `env` adds. */
   readonly environment: Readonly<Record<string, string | undefined>>;
-  /** Milliseconds; five minutes unless told. */
+  /** Milliseconds; four minutes unless told, so that it says why before its test times out. */
   readonly timeoutMs?: number;
 }
 
@@ -78,7 +78,7 @@ export async function startStep(step: Step): Promise<RunningStep> {
       ...step.environment,
       ...inputVariables(metadata, step.inputs, step.token),
     },
-    timeoutMs: step.timeoutMs ?? 300_000,
+    timeoutMs: step.timeoutMs ?? 240_000,
   });
   const read = async (): Promise<StepEnded> => {
     try {

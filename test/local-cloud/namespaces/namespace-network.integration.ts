@@ -250,7 +250,7 @@ with open(path, "w", buffering=1) as file:
       const directory = await mkdtemp(join(tmpdir(), "quorate-namespaces-"));
       const place = placeFor(directory);
       const command = [process.execPath, join(import.meta.dirname, "namespace-daemon-program.ts")];
-      const start = () => startDaemon({ directory, port: 0, command, timeoutMs: 300_000 });
+      const start = () => startDaemon({ directory, port: 0, command, timeoutMs: 120_000 });
       const booted = async () => ((await namespacesOf(place)).some((name) => name.includes("survivor")) ? true : null);
       try {
         const daemon = await start();
@@ -264,10 +264,10 @@ with open(path, "w", buffering=1) as file:
         const again = await start();
         expect(again.pid).not.toBe(daemon.pid);
         await until("the instance runs again", booted);
-        expect(await stopDaemon(directory, 300_000)).toBe(true);
+        expect(await stopDaemon(directory, 120_000)).toBe(true);
         expect(await namespacesOf(place)).toEqual([]);
       } finally {
-        await stopDaemon(directory, 300_000);
+        await stopDaemon(directory, 120_000);
         await sweep(place);
         await rm(directory, { recursive: true, force: true });
       }

@@ -65,6 +65,5 @@ const checks: Readonly<Record<Exclude<BalancerProgramName, "caddy">, readonly [p
         .replace("area 0", "area none");
       expect(await check(name, wrong)).not.toBe("fine");
     },
-    300_000,
   );
 });
