@@ -19,6 +19,7 @@ export function startReplica(name: string, api: ApiServer, helm: { home: string;
   };
   const child = spawn("python3", ["-B", ...args], { env, detached: true, stdio: ["pipe", "pipe", "inherit"] });
   const lines = createInterface(child.stdout)[Symbol.asyncIterator]();
+  let killed = false;
 
   /** One turn, and its report as the command line reads it. */
   async function turn(...charts: readonly ChartSpec[]) {
@@ -42,8 +43,10 @@ export function startReplica(name: string, api: ApiServer, helm: { home: string;
     return pairs.flatMap(([session, pid]) => (session === child.pid && pid !== undefined ? [pid] : []));
   }
 
-  /** As a loss of power. */
+  /** As a loss of power. Only once: afterwards the ID of the session may be another program's. */
   function kill(): void {
+    if (killed) return;
+    killed = true;
     for (const pid of processes()) {
       try {
         process.kill(pid, "SIGKILL");

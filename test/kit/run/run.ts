@@ -38,7 +38,7 @@ export class Run {
       kill?: (run: Run) => Promise<void>;
     },
   ) {
-    const { cwd, env, timeoutMs, columns, kill = (run) => killTree(run.pid) } = options;
+    const { cwd, env, timeoutMs, columns, kill = (run) => killTree(...run.livePids) } = options;
     this.#end = kill;
     const spawned =
       columns === undefined
@@ -72,8 +72,19 @@ export class Run {
       const found = look();
       if (found !== undefined) return found;
       const over = await Promise.race([this.ended, setTimeout(pauseMs)]);
-      if (over !== undefined) throw new Error(`The run ended with ${over.code} before ${what}:\n${this.output}`);
+      if (over !== undefined)
+        throw new Error(`The run ended with ${over.code ?? this.signal} before ${what}:\n${this.output}`);
     }
+  }
+
+  /** The signal that has ended it, if one has. */
+  get signal(): NodeJS.Signals | null {
+    return this.#child.signalCode;
+  }
+
+  /** What may be sent a signal: its process ID, and none once it has ended. Linux gives the ID to another program then. */
+  get livePids(): readonly number[] {
+    return this.#child.exitCode === null && this.signal === null ? [this.pid] : [];
   }
 
   get pid(): number {
@@ -113,7 +124,7 @@ export class Run {
     const first = await Promise.race([closed, timeout]);
     late.abort();
     if (first === "late") {
-      await killTree(this.pid);
+      await killTree(...this.livePids);
       throw new Error(`${command} did not end within ${timeoutMs / 1000} s:\n${this.output}`);
     }
     return { code: first === "stopped" ? null : first, stdout: this.#stdout, stderr: this.#stderr };

@@ -26,7 +26,7 @@ export class SharedProvider {
 
   /** Loses its power together with a run that uses it: what that has begun must not go on. Another one takes its place. */
   async dieWith(run: Run): Promise<void> {
-    await killTree(run.pid, ...(this.#run === undefined ? [] : [this.#run.pid]));
+    await killTree(...run.livePids, ...(this.#run?.livePids ?? []));
     await this.#serve();
   }
 

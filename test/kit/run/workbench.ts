@@ -157,7 +157,7 @@ export class Workbench {
       cwd,
       env: { ...this.#environment, ...env },
       timeoutMs: runTimeoutMs,
-      kill: (run) => this.#provider?.dieWith(run) ?? killTree(run.pid),
+      kill: (run) => this.#provider?.dieWith(run) ?? killTree(...run.livePids),
       ...options,
     });
     this.#runs.push(run);
