@@ -144,11 +144,14 @@ describe("D3, D4: from a pull request to the cloud, and nothing else gets there"
       const { push } = await world.merge(opened.number);
       const torn = await startAct(world, push, use({}));
       await torn.run.until("its first step is done", () => /Step 1 complete/.exec(torn.run.output) ?? undefined);
+      const meanwhile = await torn.run.until("it has a summary", () => torn.summary() || undefined);
       torn.run.interrupt();
       expect((await torn.ended).outputs["result"]).not.toBe("applied");
       expect(await restOf(clouded.cloud)).not.toEqual(expectedRest("bcd"));
       await runTo("applied", push);
       expect(await restOf(clouded.cloud)).toEqual(expectedRest("bcd"));
+      // All that a killed job leaves behind: it must not say that anything is done.
+      expect(meanwhile).toMatch(/^## Quorate apply\n\n### ⏳ life\n/);
     },
     2 * patience,
   );
@@ -204,5 +207,27 @@ describe("D6, D7: a replica fails, is told of, and is replaced", () => {
       expect(issues()).toMatchObject([{ state: "closed" }]);
     },
     2 * patience,
+  );
+});
+
+describe("the summary of an apply without steps says only what the run knows", () => {
+  test(
+    "nothing of clusters that it was not asked about",
+    async () => {
+      const push = await world.push({ "clusters/other.yaml": clusterText({ zones: "b", name: "other" }) });
+      const { summary } = await runTo("no-changes", push, { cluster: "life" });
+      expect(summary).toContain("This run has nothing to apply.");
+    },
+    patience,
+  );
+
+  test(
+    "that a file with mistakes was not applied",
+    async () => {
+      const { summary } = await runTo("refused", await world.push({ "clusters/other.yaml": "zones: [\n" }));
+      expect(summary).toContain("Files with mistakes were not applied.");
+      expect(summary).not.toContain("nothing to apply");
+    },
+    patience,
   );
 });

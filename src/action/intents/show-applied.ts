@@ -14,12 +14,15 @@ const marker = "quorate:apply";
 const title = "## Quorate apply";
 const summaryCharacters = 1_000_000;
 const gap = "\n\n";
+const nothingToApply = "This run has nothing to apply.";
+const hasMistakes = "❌ Files with mistakes were not applied. The annotations of this run show the mistakes.";
 
 type Shown = Outcome & { readonly origin?: { readonly number: number } | undefined };
 
 /** Shows what came of an apply: in the summary, on each pull request that it came from, and in the outputs. */
 export async function showApplied(run: Run, outcomes: readonly Shown[], badFiles: boolean): Promise<Ending> {
-  await summarize(body(run, outcomes, summaryCharacters), body(run, outcomes, mostCharacters));
+  const notes = badFiles ? [hasMistakes] : outcomes.length === 0 ? [nothingToApply] : [];
+  await summarize(body(run, outcomes, summaryCharacters, notes), body(run, outcomes, mostCharacters, notes));
   for (const { cluster, applied } of outcomes) {
     if (applied.kind === "not-reviewed") tell(`${cluster.spec.name}: not applied, because its plan was not reviewed`);
     else if (applied.kind === "not-started") tell(`${cluster.spec.name}: not applied. ${applied.reason}`);
@@ -46,14 +49,14 @@ export async function showApplied(run: Run, outcomes: readonly Shown[], badFiles
   return { failed, result: failed ? "refused" : applied ? "applied" : "no-changes" };
 }
 
-/** Writes the summary while an apply goes on. */
+/** Writes the summary while an apply goes on. It stays if the job is killed. */
 export async function summarizeApplied(
   run: Run,
   before: readonly Outcome[],
   now: { readonly cluster: Outcome["cluster"]; readonly steps: string },
 ): Promise<void> {
   const going = `### ⏳ ${inlineText(now.cluster.spec.name)}${gap}${now.steps}`;
-  const text = [body(run, before, mostCharacters), going].join(gap);
+  const text = body(run, before, mostCharacters, [going]);
   await summarize(text, text);
 }
 
@@ -69,7 +72,8 @@ async function commentOn({ github, inputs, ...run }: Run, number: number, outcom
   if (typeof posted === "object") setOutput("comment-url", posted.url);
 }
 
-function body(run: Run, outcomes: readonly Outcome[], room: number): string {
+/** `after` follows the outcomes, and does not count against `room`: only summaries have it, which hold more. */
+function body(run: Run, outcomes: readonly Outcome[], room: number, after: readonly string[] = []): string {
   const foot = `<sub>[The run](${run.url}) has the log.</sub>`;
   const url = formUrl(run, process.env);
   const section = (outcome: Outcome, maxCharacters: number) => applySection(outcome, { formUrl: url, maxCharacters });
@@ -77,8 +81,7 @@ function body(run: Run, outcomes: readonly Outcome[], room: number): string {
   const whole = outcomes.map((each) => section(each, left).length + gap.length);
   const shares = shareSpace(whole, left);
   const sections = outcomes.map((each, at) => section(each, (shares[at] ?? 0) - gap.length));
-  const nothing = outcomes.length === 0 ? ["Every cluster matches its file."] : [];
-  return [title, ...nothing, ...sections, foot].join(gap);
+  return [title, ...sections, ...after, foot].join(gap);
 }
 
 function isFailure({ applied, expected }: Outcome): boolean {

@@ -5,7 +5,9 @@ export type Result = "no-changes" | "changes" | "applied" | "refused" | "ignored
 
 /** The step, if it has ended with this result and the exit code that belongs to it. Else throws all that it has said. */
 export function endedWith(result: Result, ended: StepEnded): StepEnded {
-  const { code, outputs, text, summary } = ended;
+  const { code, signal, outputs, text, summary } = ended;
   if (outputs["result"] === result && code === (result === "refused" ? 1 : 0)) return ended;
-  throw new Error(`the action ended with ${code}, ${outputs["result"]} instead of ${result}:\n${text}\n${summary}`);
+  throw new Error(
+    `the action ended with ${code ?? signal}, ${outputs["result"]} instead of ${result}:\n${text}\n${summary}`,
+  );
 }

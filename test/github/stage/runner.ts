@@ -1,3 +1,4 @@
+import { readFileSync } from "node:fs";
 import { mkdir, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
@@ -27,6 +28,8 @@ export interface Step {
 export interface StepEnded extends Log {
   /** 0: the step succeeded. */
   readonly code: number | null;
+  /** What has ended it, where there is no code. */
+  readonly signal: NodeJS.Signals | null;
   readonly outputs: Readonly<Record<string, string>>;
   /** What stood in the files that outputs name, by output: the runner's temporary folder is gone by now. */
   readonly files: Readonly<Record<string, string>>;
@@ -42,6 +45,8 @@ export interface StepEnded extends Log {
 export interface RunningStep {
   readonly run: Run;
   readonly ended: Promise<StepEnded>;
+  /** The step summary so far: what people would see if the step were killed now. */
+  summary(): string;
 }
 
 /** Starts the action's main program in a process of its own, as GitHub's runner does. */
@@ -80,18 +85,19 @@ export async function startStep(step: Step): Promise<RunningStep> {
     },
     timeoutMs: step.timeoutMs ?? 240_000,
   });
+  const summary = () => readFileSync(channels["GITHUB_STEP_SUMMARY"] ?? "", "utf8");
   const read = async (): Promise<StepEnded> => {
     try {
       const { code, stdout, stderr } = await run.ended;
       const took = performance.now() - started;
-      const summary = await readFile(channels["GITHUB_STEP_SUMMARY"] ?? "", "utf8");
       const outputs = readFileCommand(await readFile(channels["GITHUB_OUTPUT"] ?? "", "utf8"));
       const unknown = Object.keys(outputs).filter((name) => !(name in metadata.outputs));
       if (unknown.length > 0) throw new Error(`action.yml has no output ${unknown.join(", ")}`);
       const named = Object.entries(outputs).filter(([, value]) => value.startsWith(`${temporary}/`));
       const contents = await Promise.all(named.map(async ([name, file]) => [name, await readFile(file, "utf8")]));
       const raw = `${stdout}\n${stderr}`;
-      return { code, outputs, files: Object.fromEntries(contents), summary, raw, took, ...readLog(raw, [step.token]) };
+      const files = Object.fromEntries(contents);
+      return { code, signal: run.signal, outputs, files, summary: summary(), raw, took, ...readLog(raw, [step.token]) };
     } finally {
       await rm(temporary, { recursive: true, force: true });
     }
@@ -99,5 +105,5 @@ export async function startStep(step: Step): Promise<RunningStep> {
   const ended = read();
   // Whoever awaits it sees the rejection; until then it must not count as unhandled.
   ended.catch(() => undefined);
-  return { run, ended };
+  return { run, ended, summary };
 }

@@ -95,7 +95,7 @@ export async function startAct(world: World, event: Event, use: Use = {}): Promi
     if (isOurs) await rm(workspace, { recursive: true, force: true });
   });
   ended.catch(() => undefined);
-  return { run: running.run, ended };
+  return { ...running, ended };
 }
 
 /** What `actions/checkout` does without any settings, but for the credentials it leaves behind. */
