@@ -6,6 +6,7 @@ import signal
 import subprocess
 import time
 from collections.abc import Callable
+from contextlib import suppress
 
 from quorate.journal import say
 
@@ -55,30 +56,40 @@ def is_running(name: str):
 
 def end(name: str, patience: float = 30):
     """Ends all programs of this name, which get so many seconds to do that by themselves."""
-    for process in _processes(name):
-        os.kill(process, signal.SIGTERM)
+    _signal(name, signal.SIGTERM)
     deadline = time.monotonic() + patience
     while time.monotonic() < deadline and is_running(name):
         time.sleep(0.1)
+    _signal(name, signal.SIGKILL)
+
+
+def _signal(name: str, which: signal.Signals):
     for process in _processes(name):
-        os.kill(process, signal.SIGKILL)
+        with suppress(ProcessLookupError):
+            os.kill(process, which)
 
 
 def command_lines(name: str):
     """The words that each program of this name was started with."""
-    for path in glob.glob("/proc/[0-9]*/cmdline"):
-        try:
-            words = read_existing(path).split("\0")
-        except (OSError, ValueError):
-            # It has ended meanwhile, or is some other program, whose words are no text.
-            continue
+    for _, text in _of_each_process("cmdline"):
+        words = text.split("\0")
         if os.path.basename(words[0]) == name:
             yield words
 
 
 def _processes(name: str):
-    found = {path: read_file(path) for path in glob.glob("/proc/[0-9]*/comm")}
-    return [int(path.split("/")[2]) for path, text in found.items() if text == f"{name}\n"]
+    return [process for process, text in _of_each_process("comm") if text == f"{name}\n"]
+
+
+def _of_each_process(file: str):
+    """Each process ID, with the text of this file of it in /proc."""
+    for path in glob.glob(f"/proc/[0-9]*/{file}"):
+        try:
+            text = read_existing(path)
+        except (OSError, ValueError):
+            # It has ended meanwhile, or is some other program, whose name or words are no text.
+            continue
+        yield int(path.split("/")[2]), text
 
 
 def write_file(path: str, text: str, mode: int = 0o600):
