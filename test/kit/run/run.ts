@@ -22,7 +22,7 @@ export class Run {
   /** Rejects when the program has taken too long, with what it has said. */
   readonly ended: Promise<Ended>;
   readonly #child: ChildProcess;
-  readonly #end: (run: Run) => Promise<void>;
+  readonly #end: typeof killTree;
   #stdout = "";
   #stderr = "";
 
@@ -35,10 +35,10 @@ export class Run {
       env: NodeJS.ProcessEnv;
       timeoutMs: number;
       columns?: number;
-      kill?: (run: Run) => Promise<void>;
+      kill?: typeof killTree;
     },
   ) {
-    const { cwd, env, timeoutMs, columns, kill = (run) => killTree(...run.livePids) } = options;
+    const { cwd, env, timeoutMs, columns, kill = killTree } = options;
     this.#end = kill;
     const spawned =
       columns === undefined
@@ -114,7 +114,7 @@ export class Run {
 
   /** Ends it with everything that it has started, as a loss of power does. */
   async kill(): Promise<void> {
-    await this.#end(this);
+    await this.#end(...this.livePids);
     await this.ended;
   }
 

@@ -25,8 +25,8 @@ export class SharedProvider {
   }
 
   /** Loses its power together with a run that uses it: what that has begun must not go on. Another one takes its place. */
-  async dieWith(run: Run): Promise<void> {
-    await killTree(...run.livePids, ...(this.#run?.livePids ?? []));
+  async dieWith(pids: readonly number[]): Promise<void> {
+    await killTree(...pids, ...(this.#run?.livePids ?? []));
     await this.#serve();
   }
 

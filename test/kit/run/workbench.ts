@@ -157,7 +157,7 @@ export class Workbench {
       cwd,
       env: { ...this.#environment, ...env },
       timeoutMs: runTimeoutMs,
-      kill: (run) => this.#provider?.dieWith(run) ?? killTree(...run.livePids),
+      kill: (...pids) => this.#provider?.dieWith(pids) ?? killTree(...pids),
       ...options,
     });
     this.#runs.push(run);
