@@ -47,7 +47,7 @@ export class EtcdCluster {
     this.#directory = directory;
   }
 
-  /** Starts one voter for each name, and waits until they have elected a leader. */
+  /** Starts one voter for each name, and waits until they have elected a leader and all are healthy. */
   static async start(programs: string, names: readonly string[]): Promise<EtcdCluster> {
     const cluster = new EtcdCluster(programs, await mkdtemp(join(tmpdir(), "quorate-etcd-")));
     const hosts = [...Array(9).keys()].map((at) => `${cluster.#network}.${at + 1}`);
@@ -57,6 +57,7 @@ export class EtcdCluster {
     for (const name of names) cluster.#run(name, peers, "new");
     try {
       await cluster.leader();
+      for (const name of names) await cluster.etcdctl(name, "endpoint", "health");
     } catch (error) {
       await cluster.close();
       throw error;
@@ -140,6 +141,9 @@ export class EtcdCluster {
       `--initial-advertise-peer-urls=${this.#peerUrl(name)}`,
       `--initial-cluster=${cluster.join(",")}`,
       `--initial-cluster-state=${state}`,
+      // Tests count on who leads, which a busy processor or disk must not change.
+      "--election-timeout=5000",
+      "--unsafe-no-fsync",
       ...certificates,
     ];
     this.#processes.set(

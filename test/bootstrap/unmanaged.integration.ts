@@ -26,8 +26,8 @@ const log = (line: string) => void process.stderr.write(`${line}\n`);
     );
     const seen = await python("unmanaged.py", configuration, {
       QUORATE_METADATA_URL: "http://127.0.0.1:8080",
-      QUORATE_DRAINED_SECONDS: "1",
-      QUORATE_DRAINING_SECONDS: "3",
+      QUORATE_DRAINED_SECONDS: "3",
+      QUORATE_DRAINING_SECONDS: "6",
       PATH: `${programs}:${process.env["PATH"]}`,
     });
     expect(seen).toEqual({

@@ -21,11 +21,12 @@ beforeEach(async () => {
 afterEach(async () => {
   bystander?.kill();
   bystander = null;
-  await stopDaemon(directory);
+  await stopDaemon(directory, timeoutMs);
   await rm(directory, { recursive: true });
 });
 
-const start = () => startDaemon({ directory, port: 0, command });
+const timeoutMs = 120_000;
+const start = () => startDaemon({ directory, port: 0, command, timeoutMs });
 
 describe("the local cloud in the background (D10)", () => {
   test("starts once, is found by a second start, and keeps what it holds over a stop", async () => {
@@ -34,7 +35,7 @@ describe("the local cloud in the background (D10)", () => {
     await fetch(`${daemon.url}${upload}`, { method: "POST", headers, body: "content" });
     expect(await start()).toMatchObject({ pid: daemon.pid, port: daemon.port, found: true });
     expect(daemon.environment["GOOGLE_COMPUTE_CUSTOM_ENDPOINT"]).toBe(`${daemon.url}/compute/v1/`);
-    expect(await stopDaemon(directory)).toBe(true);
+    expect(await stopDaemon(directory, timeoutMs)).toBe(true);
     expect(existsSync(join(directory, "daemon.json"))).toBe(false);
     const again = await start();
     expect(again.pid).not.toBe(daemon.pid);
@@ -53,9 +54,9 @@ describe("the local cloud in the background (D10)", () => {
 
   test("has the port again that shells know, unless another program has taken it", async () => {
     const { port } = await start();
-    await stopDaemon(directory);
+    await stopDaemon(directory, timeoutMs);
     expect((await start()).port).toBe(port);
-    await stopDaemon(directory);
+    await stopDaemon(directory, timeoutMs);
     const other = createServer().listen(port, "127.0.0.1");
     await once(other, "listening");
     try {
@@ -69,7 +70,7 @@ describe("the local cloud in the background (D10)", () => {
     for (const running of [true, false]) {
       const daemon = await start();
       await fetch(`${daemon.url}${upload}`, { method: "POST", headers, body: "content" });
-      if (!running) await stopDaemon(directory);
+      if (!running) await stopDaemon(directory, timeoutMs);
       await resetDaemon(directory);
       const { url } = await start();
       expect((await fetch(`${url}/acme/x`, { headers })).status).toBe(404);
@@ -82,7 +83,7 @@ describe("the local cloud in the background (D10)", () => {
     const daemon = await start();
     const record = JSON.parse(await readFile(join(directory, "daemon.json"), "utf8"));
     await writeFile(join(directory, "daemon.json"), JSON.stringify({ ...record, pid: bystander.pid }));
-    expect(await stopDaemon(directory)).toBe(false);
+    expect(await stopDaemon(directory, timeoutMs)).toBe(false);
     expect(await findDaemon(directory)).toBeNull();
     expect(bystander.exitCode).toBeNull();
     await writeFile(join(directory, "daemon.json"), JSON.stringify(record));

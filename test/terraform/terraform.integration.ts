@@ -1,6 +1,8 @@
+import { existsSync } from "node:fs";
 import { mkdtemp, readdir, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { setTimeout as pause } from "node:timers/promises";
 import { afterEach, beforeAll, beforeEach, describe, expect, test } from "@jest/globals";
 import { findTerraform, type TerraformBinary } from "../../src/terraform/binary.ts";
 import { guard } from "../../src/terraform/guard.ts";
@@ -37,26 +39,18 @@ function terraform(options: Partial<TerraformOptions> = {}): Terraform {
   return new Terraform({ binary, directory, ...options });
 }
 
-/** A resource whose creation lasts until the file `go` appears, at most two minutes. */
+/** A resource whose creation lasts until the file `go` appears, at most two minutes. It makes the file `held` first. */
 function heldUntil(go: string): object {
-  const wait = `i=0; until [ -e ${go} ] || [ $i -ge 600 ]; do sleep 0.2; i=$((i+1)); done`;
+  const wait = `touch held; i=0; until [ -e ${go} ] || [ $i -ge 600 ]; do sleep 0.2; i=$((i+1)); done`;
   return { input: "slow", provisioner: [{ "local-exec": { command: wait } }] };
 }
 
-/** Starts an apply of the saved plan and returns once the resource at `address` is in work. */
-async function startApply(address: string, options: Partial<TerraformOptions> = {}) {
+/** Starts an apply of the saved plan and returns once a resource is held. Terraform's own event comes before that. */
+async function startApply(options: Partial<TerraformOptions> = {}) {
   const events: TerraformEvent[] = [];
-  const started = Promise.withResolvers<void>();
-  const running = terraform({
-    ...options,
-    onEvent: (event) => {
-      events.push(event);
-      if (event.type === "apply-start" && event.address === address) started.resolve();
-    },
-  }).apply("step.tfplan");
-  // Whoever awaits `running` sees its rejection; until then it must not count as unhandled.
-  running.catch(() => undefined);
-  await Promise.race([started.promise, running]);
+  const running = terraform({ ...options, onEvent: (event) => events.push(event) }).apply("step.tfplan");
+  const ended = running.then(() => "ended");
+  while ((await Promise.race([ended, pause(20)])) !== "ended") if (existsSync(join(directory, "held"))) break;
   return { running, events };
 }
 
@@ -131,7 +125,7 @@ describe("a state lock", () => {
     await configure({ slow: heldUntil("go") });
     await terraform().init({ googleProviderVersion: null });
     await terraform().plan({ out: "step.tfplan" });
-    const { running } = await startApply("terraform_data.slow");
+    const { running } = await startApply();
     const held = {
       code: "lock-held",
       lock: {
@@ -154,7 +148,7 @@ describe("a state lock", () => {
     await configure({ slow: heldUntil("go") });
     await terraform().init({ googleProviderVersion: null });
     await terraform().plan({ out: "step.tfplan" });
-    const { running } = await startApply("terraform_data.slow");
+    const { running } = await startApply();
     const { changes } = await terraform({ stateLock: "held-by-caller" }).plan({ out: "other.tfplan" });
     expect(changes).toHaveLength(1);
     await writeFile(join(directory, "go"), "");
@@ -186,7 +180,7 @@ describe("an apply that is stopped", () => {
     await terraform().init({ googleProviderVersion: null });
     await terraform().plan({ out: "step.tfplan" });
     const stop = new AbortController();
-    const { running, events } = await startApply("terraform_data.slow", { signal: stop.signal });
+    const { running, events } = await startApply({ signal: stop.signal });
     stop.abort();
     await expect(running).rejects.toMatchObject({ code: "interrupted" });
     expect(events).toContainEqual({ type: "log", message: expect.stringContaining("Interrupt received") });
@@ -212,7 +206,7 @@ describe("an apply that is stopped", () => {
     await terraform().init({ googleProviderVersion: null });
     await terraform().plan({ out: "step.tfplan" });
     const end = new AbortController();
-    const { running } = await startApply("terraform_data.slow", { kill: end.signal });
+    const { running } = await startApply({ kill: end.signal });
     end.abort();
     await expect(running).rejects.toMatchObject({ code: "interrupted" });
     const state = await terraform().statePull();
