@@ -5663,6 +5663,7 @@ import signal
 import subprocess
 import time
 from collections.abc import Callable
+from contextlib import suppress
 
 from quorate.journal import say
 
@@ -5712,30 +5713,40 @@ def is_running(name: str):
 
 def end(name: str, patience: float = 30):
     """Ends all programs of this name, which get so many seconds to do that by themselves."""
-    for process in _processes(name):
-        os.kill(process, signal.SIGTERM)
+    _signal(name, signal.SIGTERM)
     deadline = time.monotonic() + patience
     while time.monotonic() < deadline and is_running(name):
         time.sleep(0.1)
+    _signal(name, signal.SIGKILL)
+
+
+def _signal(name: str, which: signal.Signals):
     for process in _processes(name):
-        os.kill(process, signal.SIGKILL)
+        with suppress(ProcessLookupError):
+            os.kill(process, which)
 
 
 def command_lines(name: str):
     """The words that each program of this name was started with."""
-    for path in glob.glob("/proc/[0-9]*/cmdline"):
-        try:
-            words = read_existing(path).split("\\0")
-        except (OSError, ValueError):
-            # It has ended meanwhile, or is some other program, whose words are no text.
-            continue
+    for _, text in _of_each_process("cmdline"):
+        words = text.split("\\0")
         if os.path.basename(words[0]) == name:
             yield words
 
 
 def _processes(name: str):
-    found = {path: read_file(path) for path in glob.glob("/proc/[0-9]*/comm")}
-    return [int(path.split("/")[2]) for path, text in found.items() if text == f"{name}\\n"]
+    return [process for process, text in _of_each_process("comm") if text == f"{name}\\n"]
+
+
+def _of_each_process(file: str):
+    """Each process ID, with the text of this file of it in /proc."""
+    for path in glob.glob(f"/proc/[0-9]*/{file}"):
+        try:
+            text = read_existing(path)
+        except (OSError, ValueError):
+            # It has ended meanwhile, or is some other program, whose name or words are no text.
+            continue
+        yield int(path.split("/")[2]), text
 
 
 def write_file(path: str, text: str, mode: int = 0o600):
@@ -6809,7 +6820,7 @@ ${$e(e.reason)} Nothing was changed, and Terraform was not started.`;case"not-re
 
 `)}function VUe(t,e,r){return Ul({...t,before:null,outcome:{plan:e}},r).trimEnd()}var xMt=["this is not the plan that was reviewed","The plan has changed since the review. Nothing was changed in the cluster. The reviewed plan, compared with the current one:"],OMt=["this does more than replace the replica","The cluster also waits for other changes, or was changed outside Quorate. Nothing was changed in the cluster. All steps:"];function NMt({name:t},e,r,n){let s=r===void 0?"the workflow's form":`[the workflow's form](${r})`,o=n===void 0?`command ${Be("apply")}`:`command ${Be("replace")}, ${Be("dry-run")} off, replica ${Be(n)}`;return`If the plan below is right, apply it with ${s}: ${o}, cluster ${Be(t)}, plan ${Be(e)}.`}function nF(t,e){let r=t.map(()=>0),n=e,s=t.map((o,i)=>({length:o,at:i})).sort((o,i)=>o.length-i.length);for(let[o,{length:i,at:a}]of s.entries()){let c=Math.max(0,Math.min(i,Math.floor(n/(s.length-o))));r[a]=c,n-=c}return r}var PMt="quorate:apply",GUe="## Quorate apply",DMt=1e6,$I=`
 
-`,MMt="This run has nothing to apply.",FMt="\u274C Files with mistakes were not applied. The annotations of this run show the mistakes.";async function eh(t,e,r){let n=r?[FMt]:e.length===0?[MMt]:[];await go(sF(t,e,DMt,n),sF(t,e,ry,n));for(let{cluster:c,applied:l}of e)l.kind==="not-reviewed"?lr(`${c.spec.name}: not applied, because its plan was not reviewed`):l.kind==="not-started"?lr(`${c.spec.name}: not applied. ${l.reason}`):l.kind==="left"?lr(`${c.spec.name}: left to a newer run. ${l.reason}`):l.kind!=="failed"&&Vn(`${c.spec.name}: ${l.kind}`);let s=e.filter(({expected:c,applied:l})=>c||l.kind==="applied"),o=new Set(s.map(({origin:c})=>c?.number).filter(c=>c!==void 0));if(t.inputs.comment)for(let c of o)await LMt(t,c,s.filter(({origin:l})=>l?.number===c));Ln("clusters",e.filter(({applied:c})=>c.kind==="applied").map(({cluster:c})=>c.spec.name));let i=r||e.some(jMt),a=e.some(({applied:c})=>c.kind==="applied");return{failed:i,result:i?"refused":a?"applied":"no-changes"}}async function sy(t,e,r){let n=`### \u23F3 ${$e(r.cluster.spec.name)}${$I}${r.steps}`,s=sF(t,e,ry,[n]);await go(s,s)}async function LMt({github:t,inputs:e,...r},n,s){let o=sF({github:t,inputs:e,...r},s,ry-100),i=await $M(t,{number:n,marker:PMt,author:e.commentAuthor,body:o,create:!0});typeof i=="object"&&Ln("comment-url",i.url)}function sF(t,e,r,n=[]){let s=`<sub>[The run](${t.url}) has the log.</sub>`,o=Kf(t,process.env),i=(d,f)=>HUe(d,{formUrl:o,maxCharacters:f}),a=r-GUe.length-s.length-2*$I.length,c=e.map(d=>i(d,a).length+$I.length),l=nF(c,a),u=e.map((d,f)=>i(d,(l[f]??0)-$I.length));return[GUe,...u,...n,s].join($I)}function jMt({applied:t,expected:e}){return t.kind==="failed"?!0:e?t.kind==="not-started"||t.kind==="not-reviewed"||t.kind==="applied"&&vm(t.plan)||t.kind==="refused"&&yt(t.plan.diagnostics):!1}async function zUe(t){let{github:e,inputs:r,event:n}=t;if(r.plan!==""&&r.cluster==="")throw new gr("The input plan is set, but the input cluster is not","Set the input cluster, too");let s=n.kind==="push"?n.defaultBranch:await Si(e),o=await Bi(e,s),i=await Bd(t,o);Ls(vi(i.filter(Us)));let a=new Rs(process.env,t),c=new _A(t,{branch:s,commit:o}),l=await $Mt(t,o),u=[];for(let d of i.filter(f=>!Us(f))){if(r.plan===""&&!await VMt(d,a))continue;if(!await c.isCurrent(d.file)){u.push({...WUe(d),origin:void 0,expected:!1});continue}let f=await the(e,{branch:s,commit:o,path:d.file}),h=await HMt(t,d,f),g=!l.has(d.file);if(u.push({...await qMt(t,a,{file:d,commit:o,reviewed:h,started:c},u),origin:f,expected:g}),t.signal.aborted)break}return eh(t,u,i.some(Us))}async function qMt(t,e,r,n){let{file:s,commit:o,reviewed:i,started:a}=r,c={file:s,spec:wa(s)},l=!0;if(i===void 0)return{cluster:c,applied:{kind:"not-started",reason:UMt},reviewed:i};let u=await ty(t,e,{file:c.file,spec:c.spec,commit:o,accept:async d=>(l=await a.isCurrent(s.file),l&&PQ(d,i)),onProgress:d=>sy(t,n,{cluster:c,steps:d})});return l?{cluster:c,applied:u,reviewed:i}:WUe(s)}function WUe(t){return{cluster:{file:t,spec:wa(t)},applied:{kind:"left",reason:WOe},reviewed:void 0}}var UMt="No verified plan of this change was reviewed. Start the workflow with the command plan. If the plan is right, start it with the command apply, the cluster's name and the plan's digest.";async function $Mt({github:t,inputs:e,event:r},n){if(r.kind!=="push"||r.before===void 0||e.cluster!=="")return new Set;let s=new Dn(t,e.files),[o,i]=await Promise.all([s.list(n),s.list(r.before).catch(()=>{})]),a=[...o.clusters.values()].filter(({path:c,sha:l})=>i?.clusters.get(c)?.sha===l);return new Set(a.map(({path:c})=>c))}async function VMt(t,e){let r=wa(t);try{let n=xc({spec:r,observed:await Na(e.storage(r),Ia(r)),basis:"state"});return n.steps.length>0||n.diagnostics.some(({severity:s})=>s==="error")?!0:(Vn(`${r.name}: nothing to do`),!1)}catch(n){return NI(n),!0}}async function HMt(t,e,r){let{plan:n}=t.inputs;return n!==""?{digest:n,steps:[]}:r&&DM(t,r.head,wa(e))}async function $l({octokit:t,owner:e,repo:r},n,s){try{return await t.rest.issues.removeLabel({owner:e,repo:r,issue_number:n,name:s}),!0}catch(o){if(_c(o)===404)return!1;if(ps(o))return!0;throw o}}var GMt=`query ($owner: String!, $repo: String!, $number: Int!) {
+`,MMt="This run has nothing to apply.",FMt="\u274C Files with mistakes were not applied. The log lists the mistakes.";async function eh(t,e,r){let n=r?[FMt]:e.length===0?[MMt]:[];await go(sF(t,e,DMt,n),sF(t,e,ry,n));for(let{cluster:c,applied:l}of e)l.kind==="not-reviewed"?lr(`${c.spec.name}: not applied, because its plan was not reviewed`):l.kind==="not-started"?lr(`${c.spec.name}: not applied. ${l.reason}`):l.kind==="left"?lr(`${c.spec.name}: left to a newer run. ${l.reason}`):l.kind!=="failed"&&Vn(`${c.spec.name}: ${l.kind}`);let s=e.filter(({expected:c,applied:l})=>c||l.kind==="applied"),o=new Set(s.map(({origin:c})=>c?.number).filter(c=>c!==void 0));if(t.inputs.comment)for(let c of o)await LMt(t,c,s.filter(({origin:l})=>l?.number===c));Ln("clusters",e.filter(({applied:c})=>c.kind==="applied").map(({cluster:c})=>c.spec.name));let i=r||e.some(jMt),a=e.some(({applied:c})=>c.kind==="applied");return{failed:i,result:i?"refused":a?"applied":"no-changes"}}async function sy(t,e,r){let n=`### \u23F3 ${$e(r.cluster.spec.name)}${$I}${r.steps}`,s=sF(t,e,ry,[n]);await go(s,s)}async function LMt({github:t,inputs:e,...r},n,s){let o=sF({github:t,inputs:e,...r},s,ry-100),i=await $M(t,{number:n,marker:PMt,author:e.commentAuthor,body:o,create:!0});typeof i=="object"&&Ln("comment-url",i.url)}function sF(t,e,r,n=[]){let s=`<sub>[The run](${t.url}) has the log.</sub>`,o=Kf(t,process.env),i=(d,f)=>HUe(d,{formUrl:o,maxCharacters:f}),a=r-GUe.length-s.length-2*$I.length,c=e.map(d=>i(d,a).length+$I.length),l=nF(c,a),u=e.map((d,f)=>i(d,(l[f]??0)-$I.length));return[GUe,...u,...n,s].join($I)}function jMt({applied:t,expected:e}){return t.kind==="failed"?!0:e?t.kind==="not-started"||t.kind==="not-reviewed"||t.kind==="applied"&&vm(t.plan)||t.kind==="refused"&&yt(t.plan.diagnostics):!1}async function zUe(t){let{github:e,inputs:r,event:n}=t;if(r.plan!==""&&r.cluster==="")throw new gr("The input plan is set, but the input cluster is not","Set the input cluster, too");let s=n.kind==="push"?n.defaultBranch:await Si(e),o=await Bi(e,s),i=await Bd(t,o);Ls(vi(i.filter(Us)));let a=new Rs(process.env,t),c=new _A(t,{branch:s,commit:o}),l=await $Mt(t,o),u=[];for(let d of i.filter(f=>!Us(f))){if(r.plan===""&&!await VMt(d,a))continue;if(!await c.isCurrent(d.file)){u.push({...WUe(d),origin:void 0,expected:!1});continue}let f=await the(e,{branch:s,commit:o,path:d.file}),h=await HMt(t,d,f),g=!l.has(d.file);if(u.push({...await qMt(t,a,{file:d,commit:o,reviewed:h,started:c},u),origin:f,expected:g}),t.signal.aborted)break}return eh(t,u,i.some(Us))}async function qMt(t,e,r,n){let{file:s,commit:o,reviewed:i,started:a}=r,c={file:s,spec:wa(s)},l=!0;if(i===void 0)return{cluster:c,applied:{kind:"not-started",reason:UMt},reviewed:i};let u=await ty(t,e,{file:c.file,spec:c.spec,commit:o,accept:async d=>(l=await a.isCurrent(s.file),l&&PQ(d,i)),onProgress:d=>sy(t,n,{cluster:c,steps:d})});return l?{cluster:c,applied:u,reviewed:i}:WUe(s)}function WUe(t){return{cluster:{file:t,spec:wa(t)},applied:{kind:"left",reason:WOe},reviewed:void 0}}var UMt="No verified plan of this change was reviewed. Start the workflow with the command plan. If the plan is right, start it with the command apply, the cluster's name and the plan's digest.";async function $Mt({github:t,inputs:e,event:r},n){if(r.kind!=="push"||r.before===void 0||e.cluster!=="")return new Set;let s=new Dn(t,e.files),[o,i]=await Promise.all([s.list(n),s.list(r.before).catch(()=>{})]),a=[...o.clusters.values()].filter(({path:c,sha:l})=>i?.clusters.get(c)?.sha===l);return new Set(a.map(({path:c})=>c))}async function VMt(t,e){let r=wa(t);try{let n=xc({spec:r,observed:await Na(e.storage(r),Ia(r)),basis:"state"});return n.steps.length>0||n.diagnostics.some(({severity:s})=>s==="error")?!0:(Vn(`${r.name}: nothing to do`),!1)}catch(n){return NI(n),!0}}async function HMt(t,e,r){let{plan:n}=t.inputs;return n!==""?{digest:n,steps:[]}:r&&DM(t,r.head,wa(e))}async function $l({octokit:t,owner:e,repo:r},n,s){try{return await t.rest.issues.removeLabel({owner:e,repo:r,issue_number:n,name:s}),!0}catch(o){if(_c(o)===404)return!1;if(ps(o))return!0;throw o}}var GMt=`query ($owner: String!, $repo: String!, $number: Int!) {
   repository(owner: $owner, name: $repo) {
     pullRequest(number: $number) {
       timelineItems(itemTypes: [LABELED_EVENT], last: 100) {
