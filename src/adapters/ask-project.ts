@@ -2,7 +2,7 @@ import { type ClusterSpec, instanceSpecs, type ReplicaSpec } from "../cluster/cl
 import { granteesOf, grants } from "../cluster/grants.ts";
 import type { Answer, Answers } from "../doctor/answers.ts";
 import { constraints } from "../doctor/constraints.ts";
-import { bucketPermissions, identities, projectPermissions, replicaRoles } from "../doctor/permissions.ts";
+import { bucketPermissions, identities, projectPermissions } from "../doctor/permissions.ts";
 import { projectRefusal } from "../doctor/refusal.ts";
 import type { Subject } from "../doctor/subject.ts";
 import type { GoogleClient } from "../google/client.ts";
@@ -20,6 +20,8 @@ import { findZones } from "../google/zones.ts";
 import { findTerraform } from "../terraform/binary.ts";
 import { providerLock } from "../terraform/google-provider.ts";
 import { TerraformError } from "../terraform/terraform-error.ts";
+import { endpointTraits } from "../topology/endpoint/endpoint.ts";
+import { addressMover } from "../topology/names.ts";
 import { parseStatus, statusAttribute } from "../topology/status-report.ts";
 
 /**
@@ -57,8 +59,8 @@ export async function askProject(
     ),
     terraform: terraformOf(spec.terraform.googleProviderVersion, env),
   });
-  const own = replicaRoles[spec.endpoint.kind];
-  const ofEndpoint = own && { addressMover: await answerOf(permissionsOfRole(api, own.id)) };
+  const { floats } = endpointTraits(spec.endpoint);
+  const ofEndpoint = floats ? { addressMover: await answerOf(permissionsOfRole(api, addressMover.id)) } : {};
   const ofAddOns = await askAddOns(spec, api, new Instances(client, endpoints));
   if (backend.kind !== "gcs") return { ...asked, ...ofEndpoint, ...ofAddOns };
   const ofBucket = await all({

@@ -1,6 +1,6 @@
 import type { ClusterSpec } from "../cluster/cluster-spec.ts";
 import { desiredTopology } from "../topology/desired.ts";
-import { endpointPicture } from "../topology/endpoint/endpoint.ts";
+import { endpointPicture, endpointTraits } from "../topology/endpoint/endpoint.ts";
 import { hasInternalAddress } from "../topology/settings.ts";
 
 /** An organization policy that stops clusters. */
@@ -16,12 +16,10 @@ export interface Constraint {
   readonly needs?: (spec: ClusterSpec) => readonly (readonly string[])[];
 }
 
-/** What a policy may call the load balancer that each kind of endpoint creates. */
-const balancerTypes: Readonly<Record<ClusterSpec["endpoint"]["kind"], readonly string[]>> = {
-  external: ["EXTERNAL_NETWORK_TCP_UDP", "in:EXTERNAL"],
-  internal: ["INTERNAL_TCP_UDP", "in:INTERNAL"],
-  unmanaged: [],
-  virtualIp: [],
+/** What a policy may call a load balancer of each scheme. */
+const balancerTypes = {
+  EXTERNAL: ["EXTERNAL_NETWORK_TCP_UDP", "in:EXTERNAL"],
+  INTERNAL: ["INTERNAL_TCP_UDP", "in:INTERNAL"],
 };
 
 /** By the name of the constraint. */
@@ -50,10 +48,9 @@ export const constraints: Readonly<Record<string, Constraint>> = {
   "compute.restrictLoadBalancerCreationForTypes": {
     stops: "there can be no load balancer in front of the replicas",
     needs: (spec) => {
-      const types = balancerTypes[spec.endpoint.kind];
-      const created = endpointPicture(desiredTopology(spec, "")).address.on === "loadBalancer" && types.length > 0;
-      const second = hasInternalAddress(spec) ? [balancerTypes.internal] : [];
-      return created ? [types, ...second] : [];
+      const { scheme } = endpointTraits(spec.endpoint);
+      if (scheme === null || endpointPicture(desiredTopology(spec, "")).address.on !== "loadBalancer") return [];
+      return [balancerTypes[scheme], ...(hasInternalAddress(spec) ? [balancerTypes.INTERNAL] : [])];
     },
   },
   "compute.restrictCloudNATUsage": {

@@ -1,5 +1,4 @@
-import type { ClusterSpec } from "../cluster/cluster-spec.ts";
-import { addressMover } from "../topology/names.ts";
+import { type EndpointKind, endpointTraits } from "../topology/endpoint/endpoint.ts";
 
 /** The two things that an identity does: a plan only reads, an apply also changes. */
 export type Role = "plan" | "apply";
@@ -49,17 +48,10 @@ const projectRights: Readonly<Record<string, Rights>> = {
   "serviceusage.services": { read: "list" },
 };
 
-/** What an endpoint of some kinds needs beside that. Whoever may let replicas move an address gives rights to them. */
-const endpointRights: Readonly<Partial<Record<ClusterSpec["endpoint"]["kind"], Readonly<Record<string, Rights>>>>> = {
-  virtualIp: {
-    "compute.instances": { read: "getIamPolicy", change: "setIamPolicy" },
-    "compute.subnetworks": { read: "getIamPolicy", change: "setIamPolicy" },
-  },
-};
-
-/** The role that an administrator makes for the replicas themselves, where the kind of endpoint needs one. */
-export const replicaRoles: Readonly<Partial<Record<ClusterSpec["endpoint"]["kind"], typeof addressMover>>> = {
-  virtualIp: addressMover,
+/** What they also need for an address that floats: Terraform gives the replicas the right to move it. */
+const floatingRights: Readonly<Record<string, Rights>> = {
+  "compute.instances": { read: "getIamPolicy", change: "setIamPolicy" },
+  "compute.subnetworks": { read: "getIamPolicy", change: "setIamPolicy" },
 };
 
 /** What they need on the bucket with Terraform's state. */
@@ -74,8 +66,9 @@ export const identities = {
 } as const satisfies Record<Role, unknown>;
 
 /** The permissions that an identity needs on the project, sorted. `kind`: the cluster's endpoint's; the usual one without it. */
-export function projectPermissions(role: Role, kind: ClusterSpec["endpoint"]["kind"] = "external"): readonly string[] {
-  return [...permissionsIn(projectRights, role), ...permissionsIn(endpointRights[kind] ?? {}, role)].sort();
+export function projectPermissions(role: Role, kind: EndpointKind = "external"): readonly string[] {
+  const ofEndpoint = endpointTraits({ kind }).floats ? floatingRights : {};
+  return [...permissionsIn(projectRights, role), ...permissionsIn(ofEndpoint, role)].sort();
 }
 
 /** The permissions that it needs on the bucket, sorted. */

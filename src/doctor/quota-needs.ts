@@ -1,5 +1,6 @@
 import type { ClusterSpec } from "../cluster/cluster-spec.ts";
 import { desiredTopology } from "../topology/desired.ts";
+import { endpointTraits } from "../topology/endpoint/endpoint.ts";
 import { instancesOf } from "../topology/fleet.ts";
 import type { Instance } from "../topology/topology.ts";
 import { desiredPools } from "../topology/workloads/pools.ts";
@@ -21,14 +22,6 @@ const diskQuota: Readonly<Record<string, string>> = {
   "pd-standard": "DISKS_TOTAL_GB",
   "pd-balanced": "SSD_TOTAL_GB",
   "pd-ssd": "SSD_TOTAL_GB",
-};
-
-/** Those that an endpoint of each kind has. */
-const externalAddresses: Readonly<Record<ClusterSpec["endpoint"]["kind"], number>> = {
-  external: 1,
-  internal: 0,
-  unmanaged: 0,
-  virtualIp: 0,
 };
 
 /** Each node of the pools of a cluster. */
@@ -60,6 +53,7 @@ export function quotaNeeds(spec: ClusterSpec, { instances, machineTypes }: Answe
     for (const { type, sizeGb } of [bootDisk, ...(etcdDisk ? [etcdDisk] : [])]) take(diskQuota[type], sizeGb);
   }
   const nat = spec.network.egress === "managedNat" ? 1 : 0;
-  if (existing.length === 0) take("STATIC_ADDRESSES", externalAddresses[spec.endpoint.kind] + nat);
+  const endpoint = endpointTraits(spec.endpoint).externalAddress ? 1 : 0;
+  if (existing.length === 0) take("STATIC_ADDRESSES", endpoint + nat);
   return [...needs.values()];
 }

@@ -12,7 +12,7 @@ export interface StepTraits {
   /** Stops its subject and starts it again, or only starts it: what was seen of it before says nothing any more. */
   readonly restarts?: true;
   /**
-   * Needs every replica to have been told of the membership before it begins: it waits for a removal, which those who do
+   * Needs the membership to be announced to every replica before it begins: it waits for a removal, which those who do
    * not know of it would hold up; or it moves the endpoint's IP, and nothing else may be done while nobody holds it (R6);
    * or it waits until nodes are drained, by whichever replica has the turn.
    */
@@ -25,6 +25,12 @@ export interface StepTraits {
   readonly reverts?: true;
   /** Changes no topology, but imports volumes and deletes them: its changes are what the API has listed. */
   readonly deletesVolumes?: true;
+  /** Takes all pods from nodes, which the agents on replicas must be able to do. */
+  readonly drainsNodes?: true;
+  /** Deletes the pool that is its subject. */
+  readonly deletesPool?: true;
+  /** Its title belongs in a plan's headline: neither the number of replicas nor their names show what it does. */
+  readonly inHeadline?: true;
 }
 
 /** The kinds of steps, in the order in which the plan's public schema names them. */
@@ -45,7 +51,7 @@ export const stepKinds = {
   "build-balancer": {},
   "remove-balancer": {},
   "move-address": { announcesFirst: true },
-  "update-settings": {},
+  "update-settings": { inHeadline: true },
   "update-replica": { restarts: true },
   "update-etcd-node": { restarts: true },
   "mark-for-replacement": {},
@@ -53,11 +59,11 @@ export const stepKinds = {
   "delete-cluster": {},
   "delete-volumes": { deletesVolumes: true },
   "clear-creation": { deletes: true, targets: true },
-  "revert-drift": { reverts: true },
-  "add-pool": {},
-  "update-pool": { announcesFirst: true },
-  "delete-pool": { announcesFirst: true },
-  "drain-pool": {},
+  "revert-drift": { reverts: true, inHeadline: true },
+  "add-pool": { inHeadline: true },
+  "update-pool": { announcesFirst: true, inHeadline: true },
+  "delete-pool": { deletesPool: true, announcesFirst: true, inHeadline: true },
+  "drain-pool": { drainsNodes: true },
 } satisfies Record<string, StepTraits>;
 
 export type StepKind = keyof typeof stepKinds;

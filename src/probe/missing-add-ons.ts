@@ -1,6 +1,6 @@
 import type { Diagnostic } from "../cluster/diagnostic.ts";
 import { isGrantee } from "../cluster/grants.ts";
-import type { ChangePlan } from "../plan/step.ts";
+import { type ChangePlan, traits } from "../plan/step.ts";
 import type { StatusReport } from "../topology/status-report.ts";
 import type { Topology } from "../topology/topology.ts";
 import { addOnNames, isAddOnReady } from "../topology/workloads/add-ons.ts";
@@ -16,7 +16,7 @@ export function missingAddOns({ steps }: ChangePlan, observed: Topology, snapsho
   const names = [...new Set(replicas.flatMap(addOnNames))];
   const reports = replicas.flatMap(({ name }) => snapshot.get(name) ?? []);
   const admits = names.includes(admission);
-  const drains = steps.some(({ kind }) => kind === "drain-pool");
+  const drains = steps.some((step) => traits(step).drainsNodes);
   // Grants and the accounts of pools came with the same release.
   const hasAccounts = names.some(isGrantee) || pools.some(({ serviceAccount }) => serviceAccount);
   const isOutdated = ({ addOns, nodes, draining, granted }: StatusReport) =>
@@ -26,7 +26,7 @@ export function missingAddOns({ steps }: ChangePlan, observed: Topology, snapsho
     (drains && draining === undefined);
   const outdated = reports.filter(isOutdated).map(({ name }) => name);
   if (names.length > 0 && outdated.length > 0) {
-    const message = `${outdated.join(", ")} cannot ${drains ? "drain nodes" : admits ? "let nodes join" : "install add-ons"} yet: an earlier release of Quorate has started what runs there`;
+    const message = `${outdated.join(", ")} cannot ${drains ? "drain nodes" : admits ? "let nodes join" : "install add-ons"} yet: the agent there is from an earlier release of Quorate`;
     return [warning(message, "Restart these instances first, one after another")];
   }
   const missing = names.filter((name) => isAddOnReady(name, reports) === false);

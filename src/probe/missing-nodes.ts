@@ -1,5 +1,5 @@
 import type { Diagnostic } from "../cluster/diagnostic.ts";
-import type { ChangePlan } from "../plan/step.ts";
+import { type ChangePlan, traits } from "../plan/step.ts";
 import type { Topology } from "../topology/topology.ts";
 import { groupsOf, readyNodes, sizeOf } from "../topology/workloads/pools.ts";
 import type { Snapshot } from "./watch.ts";
@@ -8,7 +8,7 @@ import type { Snapshot } from "./watch.ts";
 export function missingNodes({ steps }: ChangePlan, { pools = [] }: Topology, snapshot: Snapshot): Diagnostic[] {
   const gates = steps.flatMap((step) => step.gates);
   const isAsked = (group: string) => gates.some(({ check, subject }) => check === "nodes-ready" && subject === group);
-  const goes = (name: string) => steps.some(({ kind, subject }) => kind === "delete-pool" && subject === name);
+  const goes = (name: string) => steps.some((step) => traits(step).deletesPool && step.subject === name);
   return pools.flatMap((pool): Diagnostic[] => {
     const { name } = pool;
     const [size, ready] = [sizeOf(pool), readyNodes(groupsOf(pool), [...snapshot.values()])];

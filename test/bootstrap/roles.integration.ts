@@ -1,10 +1,11 @@
 import { createServer, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
 import { afterEach, expect, test } from "@jest/globals";
+import { endpoint } from "../../src/cluster/file/endpoint/endpoint.ts";
 import { printClusterMetadata } from "../../src/topology/cluster-metadata.ts";
 import { metadataKey } from "../../src/topology/names.ts";
 import { atRest } from "../kit/cluster/cluster-fixture.ts";
-import { python } from "../kit/python.ts";
+import { ask, python } from "../kit/python.ts";
 
 /** What an instance makes of its metadata: its settings, and which modules it runs by. */
 const program = `import json, sys
@@ -108,4 +109,10 @@ test.each([
     [metadataKey.etcdVersion]: "3.6.16",
   };
   await expect(read(attributes)).rejects.toThrow(reason);
+});
+
+test("instances know every kind of endpoint that a cluster file can name, and no other", async () => {
+  const kinds = endpoint.metadata.options.map(({ shape }) => shape.kind.value);
+  const known = await ask("from quorate.endpoint import KINDS\ndef answer(): return sorted(KINDS)", [[]]);
+  expect(known).toEqual([kinds.toSorted()]);
 });

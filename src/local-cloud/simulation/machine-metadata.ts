@@ -1,35 +1,32 @@
 import * as z from "zod";
 import { readClusterMetadata } from "../../topology/cluster-metadata.ts";
-import type { EndpointKind } from "../../topology/endpoint/endpoint.ts";
+import { endpointTraits } from "../../topology/endpoint/endpoint.ts";
 import { metadataKey } from "../../topology/names.ts";
 import { addOnNames } from "../../topology/workloads/add-ons.ts";
 import { chartNames } from "../../topology/workloads/charts.ts";
 import type { Machine } from "../driver.ts";
 
 const clusterMetadata = z.looseObject({ name: z.string().min(1) });
-const endpointMetadata = z.looseObject({ endpoint: z.looseObject({ kind: z.string() }) });
-/** Kinds whose load balancers leave out replicas that are closed. */
-const selfClosing: readonly EndpointKind[] = ["unmanaged", "virtualIp"];
 const names = z.array(z.string()).default([]);
 const membersMetadata = z.looseObject({ remove: names, draining: names });
 
-/** The name of the cluster that an instance is told to be part of; null where it is told of none. */
+/** The name of the cluster that an instance belongs to; null if its metadata names none. */
 export function clusterName(machine: Machine): string | null {
   const parsed = clusterMetadata.safeParse(json(machine.metadata[metadataKey.cluster]));
   return parsed.success ? parsed.data.name : null;
 }
 
-/** Names that an instance is told its certificate must have. */
-export function extraSans({ metadata }: Machine): readonly string[] {
-  const internalAddress = metadata[metadataKey.internalAddress];
-  const names = readClusterMetadata(metadata[metadataKey.cluster] ?? "")?.endpoint.extraSans ?? [];
+/** Names that an instance's certificate must have. */
+export function extraSans(machine: Machine): readonly string[] {
+  const internalAddress = machine.metadata[metadataKey.internalAddress];
+  const names = endpointOf(machine)?.extraSans ?? [];
   return internalAddress === undefined ? names : [...names, internalAddress];
 }
 
-/** The address that an instance is told to pass on with the others; undefined where there is none. */
+/** The address that an instance must pass on with the others; undefined where there is none. */
 export function virtualIp(machine: Machine): string | undefined {
-  const endpoint = readClusterMetadata(machine.metadata[metadataKey.cluster] ?? "")?.endpoint;
-  return endpoint?.kind === "virtualIp" ? endpoint.address : undefined;
+  const endpoint = endpointOf(machine);
+  return endpoint !== undefined && endpointTraits(endpoint).floats ? endpoint.address : undefined;
 }
 
 /** What an instance is for, as the metadata value `quorate-role` says. */
@@ -58,24 +55,24 @@ export function etcdServers({ metadata }: Machine): readonly string[] | undefine
   return parsed.success ? parsed.data : undefined;
 }
 
-/** Add-ons that an instance is told to keep in the cluster. */
+/** Add-ons that an instance must keep in the cluster. */
 export function addOns({ metadata }: Machine): readonly string[] {
   const addOns = metadata[metadataKey.addOns];
   return addOns === undefined ? [] : addOnNames({ addOns });
 }
 
-/** Charts that an instance is told to keep in the cluster. */
+/** Charts that an instance must keep in the cluster. */
 export function charts({ metadata }: Machine): readonly string[] {
   return chartNames([{ charts: metadata[metadataKey.charts] ?? "{}" }]);
 }
 
-/** Names that an instance is told may not be members any more. */
+/** Names that, according to an instance's metadata, may not be members any more. */
 export function namedForRemoval(machine: Machine): readonly string[] {
   const parsed = membersMetadata.safeParse(json(machine.metadata[metadataKey.members]));
   return parsed.success ? parsed.data.remove : [];
 }
 
-/** Groups of nodes that an instance is told to take all pods from. */
+/** Groups of nodes that an instance must take all pods from. */
 export function drainedGroups(machine: Machine): readonly string[] {
   const parsed = membersMetadata.safeParse(json(machine.metadata[metadataKey.members]));
   return parsed.success ? parsed.data.draining : [];
@@ -85,10 +82,14 @@ export function drainedGroups(machine: Machine): readonly string[] {
  * Whether a load balancer sends to an instance: GCE's, or one that nobody commands. That one is taken to know every replica, and
  * leaves those out that refuse its health checks.
  */
-export function isBalanced({ metadata, loadBalanced }: Machine): boolean {
-  const parsed = endpointMetadata.safeParse(json(metadata[metadataKey.cluster]));
-  const kind = parsed.success ? parsed.data.endpoint.kind : "";
-  return selfClosing.some((each) => each === kind) ? metadata[metadataKey.closed] !== "true" : loadBalanced;
+export function isBalanced(machine: Machine): boolean {
+  const endpoint = endpointOf(machine);
+  const closesItself = endpoint !== undefined && endpointTraits(endpoint).scheme === null;
+  return closesItself ? machine.metadata[metadataKey.closed] !== "true" : machine.loadBalanced;
+}
+
+function endpointOf({ metadata }: Machine) {
+  return readClusterMetadata(metadata[metadataKey.cluster] ?? "")?.endpoint;
 }
 
 function json(text: string | undefined): unknown {

@@ -1,14 +1,11 @@
 import type { DetailedStep } from "../../plan/plan.ts";
-import { type StepKind, traits } from "../../plan/step.ts";
+import { traits } from "../../plan/step.ts";
 import { sameTopology } from "../../topology/equal.ts";
 import { allInstances, type Fleet, fleetsOf, fleetWith } from "../../topology/fleet.ts";
 import type { Instance, Topology } from "../../topology/topology.ts";
 import { counted } from "./count-phrase.ts";
 
-/** Kinds of steps whose titles say what neither the replicas' number nor their names show. */
-const own: readonly StepKind[] = ["update-settings", "revert-drift", "add-pool", "update-pool", "delete-pool"];
-
-/** Titles that are told where the replicas stay as they are; of more, how many there are. */
+/** Titles that are shown if the replicas stay as they are; of more, how many there are. */
 const mostTitles = 2;
 
 /**
@@ -18,7 +15,7 @@ const mostTitles = 2;
 export function transitionPhrase(from: Topology, to: Topology, steps: readonly DetailedStep[]): string {
   const shapes = fleetsOf(to).flatMap((fleet) => shapePhrase(fleet, from, to));
   const replicas = [...shapes, ...replacements(from, to, replacedNames(steps)), ...restartPhrases(to, steps)];
-  const others = steps.filter((step) => own.includes(step.kind) && !onlyWithdrawsAccess(step));
+  const others = steps.filter((step) => traits(step).inHeadline && !onlyWithdrawsAccess(step));
   const titled = replicas.length === 0 && others.length === 0 ? steps : others;
   const titles = [...new Set(titled.map(({ title }) => lowerFirst(title)))];
   const more = titles.length - mostTitles;
@@ -81,10 +78,10 @@ function restartPhrases(to: Topology, steps: readonly DetailedStep[]): string[] 
         topology === null ? undefined : allInstances(topology).find(({ name }) => name === subject),
       );
       if (was?.running !== true || is === undefined) return { name: subject, noun, how: ["start", ""] as const };
-      const isTold = was.machineType === is.machineType;
+      const keepsMachineType = was.machineType === is.machineType;
       const news =
         was.apiServer === is.apiServer ? ["tell", " of the etcd nodes"] : ["give", " other API server options"];
-      const how = isTold ? news : (["restart", ` as ${is.machineType}`] as const);
+      const how = keepsMachineType ? news : (["restart", ` as ${is.machineType}`] as const);
       return { name: subject, noun, how };
     });
   return [...Map.groupBy(restarts, ({ how, noun }) => [...how, noun].join("…"))].map(([key, group]) => {

@@ -1,23 +1,15 @@
 import { isOpen } from "../../cluster/file/endpoint/access.ts";
 import { newRanges, rangeList } from "../../cluster/file/ranges.ts";
-import type { EndpointKind } from "../../topology/endpoint/endpoint.ts";
+import { endpointTraits } from "../../topology/endpoint/endpoint.ts";
 import { clientRanges, hasInternalAddress } from "../../topology/settings.ts";
 import type { Topology } from "../../topology/topology.ts";
 import type { Stake } from "./kind.ts";
-
-/** Whether the internet reaches an endpoint of this kind, if the firewall lets it in. */
-const onInternet: Readonly<Record<EndpointKind, boolean>> = {
-  external: true,
-  internal: false,
-  unmanaged: false,
-  virtualIp: false,
-};
 
 /** Ranges that the API's firewall lets in afterwards, and did not before. `from` is null for a new cluster. */
 export function widenedAccess(from: Topology | null, to: Topology): readonly Stake[] {
   const [before, after] = [from === null ? [] : clientRanges(from.settings), clientRanges(to.settings)];
   const added = newRanges(after, before);
-  const exposed = onInternet[to.settings.endpoint.kind] && isOpen(after);
+  const exposed = endpointTraits(to.settings.endpoint).externalAddress && isOpen(after);
   if (added.length === 0 || (from === null && !exposed)) return [];
   const was = from === null ? "" : ` (was ${rangeList(before)})`;
   if (exposed && !isOpen(before)) {

@@ -26,8 +26,19 @@ export interface EndpointPicture {
   readonly idle: boolean;
 }
 
+/** What checks of projects, reports and the local cloud must know of a kind, so that none of them keeps a list of kinds. */
+export interface EndpointTraits {
+  /** Whether it has a static external IP, which the internet reaches if the firewall lets it in. */
+  readonly externalAddress: boolean;
+  /** The scheme of the load balancer that it creates on GCE. null: it creates none, and replicas that are closed refuse traffic. */
+  readonly scheme: "EXTERNAL" | "INTERNAL" | null;
+  /** Whether replicas pass its address on among themselves. They need rights for that. */
+  readonly floats: boolean;
+}
+
 /** What a kind of endpoint is: what a file asks for, what Terraform's state holds, what people see. */
 export interface EndpointShape<State extends EndpointState> {
+  readonly traits: EndpointTraits;
   /** The endpoint at rest that a cluster spec asks for. `replicas` are in the file's order. */
   desired(wanted: Extract<ClusterSpec["endpoint"], { kind: State["kind"] }>, replicas: readonly ReplicaSpec[]): State;
   /** What the state holds of it; undefined where that without which it cannot be is missing. */
@@ -51,16 +62,23 @@ export interface EndpointShape<State extends EndpointState> {
   picture(endpoint: State, servers: readonly Server[]): EndpointPicture;
 }
 
+const balanced = (kind: LoadBalanced["kind"]) => ({ ...loadBalanced(kind), parts: loadBalancerParts });
+
 const shapes = {
-  external: { ...loadBalanced("external"), parts: loadBalancerParts },
-  internal: { ...loadBalanced("internal"), parts: loadBalancerParts },
-  unmanaged: selfClosing("unmanaged"),
-  virtualIp: selfClosing("virtualIp"),
+  external: { ...balanced("external"), traits: { externalAddress: true, scheme: "EXTERNAL", floats: false } },
+  internal: { ...balanced("internal"), traits: { externalAddress: false, scheme: "INTERNAL", floats: false } },
+  unmanaged: { ...selfClosing("unmanaged"), traits: { externalAddress: false, scheme: null, floats: false } },
+  virtualIp: { ...selfClosing("virtualIp"), traits: { externalAddress: false, scheme: null, floats: true } },
 } satisfies { [Kind in EndpointKind]: EndpointShape<StateOf<Kind>> };
 
 /** The shape of endpoints of this kind. It takes states of this kind only. */
 export function endpointShape(kind: EndpointKind): EndpointShape<EndpointState> {
   return shapes[kind];
+}
+
+/** What an endpoint says of itself by its kind. */
+export function endpointTraits({ kind }: { readonly kind: EndpointKind }): EndpointTraits {
+  return shapes[kind].traits;
 }
 
 /** What people are shown of a topology's endpoint. */

@@ -45,7 +45,7 @@ function desired(wanted: Wanted, replicas: readonly ReplicaSpec[]): LoadBalanced
   return { ...balanced, ...noBalancer, address: { on: "replica", name: first.name } };
 }
 
-/** An address that was deleted by hand is drift: what is there of the cluster shows all the same. */
+/** An address that was deleted by hand is drift: the rest of the cluster is still observed. */
 function observe(kind: LoadBalanced["kind"], view: View, cluster: string): LoadBalanced {
   const ip = view.get(resourceType.address, logicalId.endpoint)?.text("address");
   const service = view.get(resourceType.backendService, logicalId.api);
@@ -64,8 +64,10 @@ function observe(kind: LoadBalanced["kind"], view: View, cluster: string): LoadB
 /** Whether the load balancer leads here from a second address, inside the network, and all instances know it. */
 function hasInternalAddress(view: View): boolean {
   const instances = view.named(resourceType.instance, "replica");
-  const isTold = instances.every(([, instance]) => instance.map("metadata").text(metadataKey.internalAddress) !== "");
-  return isTold && view.has(resourceType.forwardingRule, logicalId.apiInternal);
+  const isAnnounced = instances.every(
+    ([, instance]) => instance.map("metadata").text(metadataKey.internalAddress) !== "",
+  );
+  return isAnnounced && view.has(resourceType.forwardingRule, logicalId.apiInternal);
 }
 
 function holderOf(view: View, ip: string | undefined): Address {
