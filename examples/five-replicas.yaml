@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../schema/cluster.schema.json
 # Five replicas over three zones, no more than two in each: the cluster survives any one zone, or any two replicas.
-# Where a zone repeats, each of its replicas has a name of its own. Every key is written out here.
+# Where a zone repeats, each of its replicas has a name of its own. Most keys are written out here.
 apiVersion: quorate.dev/v1
 kind: Cluster
 metadata:

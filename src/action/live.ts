@@ -51,7 +51,7 @@ export class Live {
     return this.#runs;
   }
 
-  /** A verified plan. What keeps it from being made is answered where it is told to people. */
+  /** A verified plan. An error that is meant for users is returned, not thrown. */
   async verify(
     spec: ClusterSpec,
     signal: AbortSignal,

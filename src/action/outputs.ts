@@ -45,7 +45,7 @@ export async function outputPlans(change: PlannedChange, markdown: string, direc
   setOutput("plan-markdown", text);
 }
 
-/** Writes the step's summary anew. Where the whole text is too long for GitHub, the shorter one is taken. */
+/** Rewrites the step's summary. If the whole text is too long for GitHub, the shorter one is taken. */
 export async function summarize(whole: string, shorter: string): Promise<void> {
   const text = Buffer.byteLength(whole) < mostSummaryBytes ? whole : shorter;
   summary.emptyBuffer();

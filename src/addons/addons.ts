@@ -22,7 +22,7 @@ const addOns = {
 export const addOnImages: readonly string[] = Object.values(addOns).flatMap(({ images = [] }) => images);
 
 /**
- * What replicas are told to keep in the cluster, as JSON that people can compare: the manifests of each add-on that the
+ * What replicas must keep in the cluster, as JSON that people can compare: the manifests of each add-on that the
  * file asks for, by its name. Undefined where it asks for none.
  */
 export function addOnManifests(spec: ClusterSpec): string | undefined {

@@ -51,7 +51,7 @@ export function googleAccess(spec: ClusterSpec, name: Grantee, settings: Readonl
   };
 }
 
-/** Controllers ask the metadata server for the region unless they are told a zone of it. Each region has this one. */
+/** Controllers ask the metadata server for the region unless they are given a zone of it. Each region has this one. */
 export function anyZone({ region }: ClusterSpec): string {
   return `${region}-b`;
 }

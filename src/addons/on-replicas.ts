@@ -18,7 +18,7 @@ export function onReplicas(
     metadata,
     spec: {
       selector: { matchLabels: labels },
-      // An old pod goes only when the new one beside it is ready. Dead replicas must not hold up the others.
+      // An old pod goes only when the new one beside it is ready. Unhealthy replicas must not hold up the others.
       updateStrategy: { type: "RollingUpdate", rollingUpdate: { maxSurge: "51%", maxUnavailable: 0 } },
       template: {
         metadata: { labels },

@@ -28,7 +28,7 @@ export function create(current: Topology | null, target: Topology): Proposal | u
     subject: first.name,
     title: `Create the cluster with its first ${firsts.map(([{ noun }, { name, zone }]) => `${noun} ${name} in ${zone}`).join(" and ")}`,
     before: current,
-    after: { ...toldOfEtcd(grown, target), endpoint: endpoint ?? grown.endpoint, secretAccess: "write" },
+    after: { ...withEtcdAnnounced(grown, target), endpoint: endpoint ?? grown.endpoint, secretAccess: "write" },
     endpoint: { interruption: "none", reason: "the endpoint is created" },
     // Also of instances that a torn step has made already.
     gates: firsts.flatMap(([fleet, { name, addOns }]) =>
@@ -50,8 +50,8 @@ function withoutTraces(topology: Topology, fleet: Fleet): Topology {
   };
 }
 
-/** The topology whose replicas know the etcd nodes that there are to be: a creation that stopped may have told one of others. */
-function toldOfEtcd(topology: Topology, target: Topology): Topology {
+/** The topology whose replicas know the etcd nodes that there are to be: a creation that stopped may have announced other nodes. */
+function withEtcdAnnounced(topology: Topology, target: Topology): Topology {
   return changedAll(topology, (instance, fleet) => {
     const etcdServers = find(target, fleet, instance.name)?.etcdServers;
     return etcdServers === undefined ? instance : { ...instance, etcdServers };

@@ -30,7 +30,7 @@ export function deleteCluster(
   ];
 }
 
-/** Also where an interrupted run has told all replicas: then only its gate is left. */
+/** Also if an interrupted run has announced it to all replicas: then only its gate is left. */
 function deleteBalancers(
   before: Topology | null,
   subject: string,

@@ -162,7 +162,7 @@ function inherit(current: Topology, desired: Topology, health: Health): Topology
     const addOns = keepsAdmission && fleet.serves ? fleet.of(current)[0]?.addOns : instance.addOns;
     // An interrupted creation may have made the first instance of one fleet only.
     const isFirst = current.secretAccess === "write" && fleet.of(current).length === 0;
-    // What an interrupted creation has told a replica says nothing as long as there is no etcd.
+    // What an interrupted creation has announced to a replica means nothing as long as there is no etcd.
     const known = voting(current).of(current).length > 0 ? there : undefined;
     const etcdVersion = there?.etcdVersion ?? running ?? instance.etcdVersion;
     const { addOns: _, ...bare } = withOptions(instance, optionsByNow({ current, health }, fleet, instance));

@@ -54,7 +54,7 @@ const rules: readonly Rule[] = [
     after: (change, name) => (change.fleet.votes ? ["member-absent", healthyWithout(change, name)] : []),
   },
   { who: renamed, after: () => ["certificate-names"] },
-  { who: told, after: () => ["etcd-servers"] },
+  { who: givenEtcdNodes, after: () => ["etcd-servers"] },
   { who: equipped, after: () => ["add-ons-ready"] },
   // Of the nodes that an API server knows, this one may be the last.
   { who: losingNode, before: () => ["etcd-servers"] },
@@ -66,7 +66,7 @@ const rules: readonly Rule[] = [
 const votes = ["member-votes"] as const;
 const serves = ["api-ready"] as const;
 const whileDown = ["quorum-while-down"] as const;
-/** Clients would wait for an election. etcd on a node of its own hands over by itself when it is told to stop. */
+/** Clients would wait for an election. etcd on a node of its own hands over by itself when it stops. */
 const ledElsewhere = ["not-leader"] as const;
 
 /**
@@ -109,7 +109,7 @@ function stopping({ subject, before, after, health, fleet }: Change): string[] {
   return stops && isSpareable({ current: before, health }, fleet, subject) ? [subject] : [];
 }
 
-/** Who loses its membership; or, after all were told to remove it, its protection or what is left of its way to clients. */
+/** Who loses its membership; or, after its removal was announced to all, its protection or what is left of its way to clients. */
 function leaving({ subject, before, after, fleet }: Change): string[] {
   const isLeaving = (topology: Topology) => topology.remove.includes(subject) && !topology.members.includes(subject);
   const isProtected = (topology: Topology) => find(topology, fleet, subject)?.deletionProtection === true;
@@ -120,7 +120,7 @@ function leaving({ subject, before, after, fleet }: Change): string[] {
 }
 
 /** Whose API server gets to know other etcd nodes. */
-function told({ subject, before, after, fleet }: Change): string[] {
+function givenEtcdNodes({ subject, before, after, fleet }: Change): string[] {
   const [was, is] = [find(before, fleet, subject), find(after, fleet, subject)];
   return was && is && !isDeepStrictEqual(was.etcdServers, is.etcdServers) ? [subject] : [];
 }
@@ -139,7 +139,7 @@ function losingAccess({ before, after, fleet }: Change): readonly string[] {
   return withdrawn ? enrolled(before, fleet) : [];
 }
 
-/** Whose certificate gets other names. Who is down gets it when it starts. */
+/** Whose certificate gets other names. A replica that is down gets it when it starts. */
 function renamed({ before, after, health, fleet }: Change): readonly string[] {
   const [was, is] = [before.settings, after.settings];
   const named = is.endpoint.extraSans.some((name) => !was.endpoint.extraSans.includes(name));
@@ -149,13 +149,13 @@ function renamed({ before, after, health, fleet }: Change): readonly string[] {
 
 /** Who keeps other add-ons in the cluster from now on. A deletion does not wait for add-ons: some may be broken. */
 function equipped({ before, after, health, fleet }: Change): readonly string[] {
-  const isTold = (name: string) => {
+  const getsOthers = (name: string) => {
     const [was, is] = [find(before, fleet, name), find(after, fleet, name)];
     return (
       is?.addOns !== undefined && was !== undefined && was.addOns !== is.addOns && !addOnNames(is).includes(noBalancers)
     );
   };
-  return fleet.serves ? healthyServers({ current: before, health }, enrolled(before, fleet)).filter(isTold) : [];
+  return fleet.serves ? healthyServers({ current: before, health }, enrolled(before, fleet)).filter(getsOthers) : [];
 }
 
 /** Of whom nothing is left, not even its name among those to remove. */

@@ -126,7 +126,7 @@ export function healthyServers(
   return names.filter((name) => isHealthy(health, name, instances));
 }
 
-/** Whether an instance is known to do nothing. One that is only silent may serve all the same. */
+/** Whether an instance is known to do nothing. One that is only silent may still serve. */
 export function isIdle({ health }: Pick<Situation, "health">, { name, running }: Instance): boolean {
   return !running || health?.[name] === "unhealthy";
 }

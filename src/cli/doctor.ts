@@ -55,7 +55,7 @@ function subjectOf(file: ClusterFile, { role, grants = false }: DoctorOptions): 
 }
 
 function print({ spec, file, role, workflow }: Subject, findings: readonly Finding[], screen: Screen): void {
-  const who = workflow ? `the workflows that ${role}` : "you, who apply";
+  const who = workflow ? `the workflows that ${role}` : "an apply by hand";
   screen.print(`${spec.name} in the project ${spec.project}, for ${who}:\n\n${renderChecklist(findings, screen)}\n`);
   const count = missingIn(findings);
   const again = printable(`quorate doctor ${file}${workflow ? ` --role ${role}` : ""}`);

@@ -117,7 +117,7 @@ export const commandHelp: Readonly<Record<string, CommandHelp>> = {
     summary: "Show whether clusters are healthy, and what to do",
     examples: [
       ["status", "shows one line for each cluster in clusters/"],
-      ["status clusters/prod.yaml --watch", "shows the cluster prod again and again"],
+      ["status clusters/prod.yaml --watch", "keeps refreshing the status of prod"],
       ["status clusters/prod.yaml --wait 600", "waits up to ten minutes until it is healthy"],
     ],
   },

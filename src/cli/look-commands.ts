@@ -16,10 +16,10 @@ export function looking(root: Command, screen: Screen, finish: (code: ExitCode) 
   root
     .command("status")
     .description(
-      "Show whether clusters are healthy, what each replica reports, who works on them, and what to do next. This command changes nothing.",
+      "Show whether clusters are healthy, what each replica reports, which run holds the lock, and what to do next. This command changes nothing.",
     )
     .argument("[files...]", filesHelp)
-    .addOption(new Option("--watch", "show it again and again, until Ctrl-C").default(false).conflicts("wait"))
+    .addOption(new Option("--watch", "refresh the status until Ctrl-C").default(false).conflicts("wait"))
     .addOption(
       new Option("--wait <seconds>", "wait until all clusters are healthy, at most for this time").argParser(
         parseWholeNumber,
@@ -28,7 +28,7 @@ export function looking(root: Command, screen: Screen, finish: (code: ExitCode) 
     .addOption(new Option("--format <format>", "output format").choices(["text", "json"]).default("text"))
     .addHelpText(
       "after",
-      "\nExit codes: 0 if all replicas are healthy, 2 if only some are, 3 if none is or\nthere is no cluster, 1 if a cluster could not be\nchecked.",
+      "\nExit codes: 0 if all replicas are healthy, 2 if only some are, 3 if none is or\nthere is no cluster, 1 if a cluster could not be checked.",
     )
     .action(async (files: string[], options: StatusOptions) =>
       finish(await (await import("./status/status.ts")).status(files, options, screen)),
@@ -55,7 +55,7 @@ export function looking(root: Command, screen: Screen, finish: (code: ExitCode) 
     .addOption(
       new Option("--hours <number>", "how long the certificate is valid: 1 to 24 hours").argParser(hours).default(8),
     )
-    .option("--internal", "for clients inside the cluster's network: with spec.endpoint.internalAddress")
+    .option("--internal", "use the internal address; needs spec.endpoint.internalAddress")
     .option("--user <name>", "user name in the API server's audit log (default: your name and this machine)")
     .action(async (file: string, options: KubeconfigOptions) =>
       finish(await (await import("./kubeconfig.ts")).kubeconfig(file, options, screen)),
@@ -83,7 +83,7 @@ export function looking(root: Command, screen: Screen, finish: (code: ExitCode) 
     )
     .option(
       "--addresses",
-      "name the replicas by their addresses, not by Google's DNS names, which only Google's DNS knows",
+      "list the replicas by IP address; use this outside Google's network, where their DNS names do not resolve",
       false,
     )
     .action(async (file: string, options: BalancerConfigOptions) =>

@@ -66,10 +66,10 @@ export function program(screen: Screen, finish: (code: ExitCode) => void): Comma
     .addOption(
       new Option(
         "--role <role>",
-        "check the identity of the workflows that plan, or of those that apply (default: you, who apply)",
+        "check that your credentials have the permissions of this workflow role (default: those for an apply by hand)",
       ).choices(["plan", "apply"] satisfies DoctorOptions["role"][]),
     )
-    .option("--grants", "print all commands that grant add-ons their rights, also for those that are on")
+    .option("--grants", "print all commands that grant add-ons their rights, even if they already have them")
     .addOption(new Option("--format <format>", "output format").choices(["text", "json"]).default("text"))
     .addHelpText("after", "\nExit codes: 0 if nothing is missing, 1 if something is, and after an error.")
     .action(async (files: string[], options: DoctorOptions) =>
@@ -123,14 +123,14 @@ export function program(screen: Screen, finish: (code: ExitCode) => void): Comma
     .option("--dry-run", "only show the steps, with --format json as a plan; change nothing", false)
     .option("--plan <plan>", reviewedHelp)
     .option("--yes", "apply without asking", false)
-    .option("--again", "also replace a new replica that an earlier replacement has not finished", false)
+    .option("--again", "restart an interrupted replacement instead of finishing it", false)
     .action(async (file: string, instance: string, options: ReplaceOptions) =>
       finish(await (await import("./apply/replace.ts")).replace(file, instance, options, screen)),
     );
 
   applyOptions(root.command("delete"))
     .description(
-      "Delete a cluster with the data of etcd and its IP address. Keeps its volumes. Asks you to type its name.",
+      "Delete a cluster, including its etcd data and its IP address. Keeps the disks of its PersistentVolumes. Asks you to type its name.",
     )
     .argument("<file>", "cluster file")
     .option("--yes", "delete without asking", false)

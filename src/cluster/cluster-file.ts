@@ -48,7 +48,8 @@ export const clusterFile = z
         }),
         deletionProtection: z.boolean().default(true).meta({
           title: "Deletion protection",
-          description: "Protects instances, data disks and the address until a reviewed step lifts it for its subject.",
+          description:
+            "Protects instances, data disks and the address from deletion. A reviewed step removes the protection only from what the plan deletes.",
         }),
         network: network.schema,
         controlPlane: controlPlane.schema,

@@ -11,7 +11,7 @@ import { addWorkers } from "./workers.ts";
 /**
  * Puts everything that a control plane is on GCE into a construct, for one topology. One control plane to a stack,
  * because Terraform addresses are chosen by the replicas' names. `created`: replicas that do not exist yet, where
- * others do. They are created before the others are told of them.
+ * others do. They are created before they are announced to the others.
  */
 export function addControlPlane(scope: Construct, topology: Topology, created: readonly string[] = []): void {
   const endpoint = endpointResources(scope, topology);

@@ -63,7 +63,7 @@ export function statePrefix({ project, name }: Pick<StackSettings, "project" | "
 
 /**
  * The configuration for one topology (null: nothing), in memory; the same arguments give the same JSON. `created` are
- * replicas that applying it creates: they come into being before the others are told of them. That is all the
+ * replicas that applying it creates: they exist before they are announced to the others. That is all the
  * difference they make.
  */
 export function synth(

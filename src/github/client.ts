@@ -13,7 +13,7 @@ export interface ClientOptions {
   readonly token: string;
   readonly owner: string;
   readonly repo: string;
-  /** Told when GitHub asks to slow down. */
+  /** Called when GitHub asks to slow down. */
   readonly onWait: (seconds: number, url: string) => void;
 }
 

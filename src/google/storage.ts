@@ -41,7 +41,7 @@ export class Bucket {
       return await this.#write(name, text, ifGeneration);
     } catch (error) {
       if (!(error instanceof UnreachableError || (error instanceof GoogleError && passes(error.status)))) throw error;
-      // It may have been written all the same: then a second attempt would find somebody's object, its own.
+      // It may have been written anyway: then a second attempt would find somebody's object, its own.
       const stored = await this.read(name);
       return stored?.text === text ? stored.generation : this.#write(name, text, ifGeneration);
     }

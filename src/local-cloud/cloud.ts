@@ -64,7 +64,7 @@ export class Cloud {
     return this.#parts.directory?.path ?? null;
   }
 
-  /** Takes a compute call; refuses it now, or starts its operation, which may have been told to fail, or not to end. */
+  /** Takes a compute call; refuses it now, or starts its operation, which an injected fault may make fail or hang. */
   begin(call: ComputeCall, { fails, hangs = false }: { fails?: OperationError; hangs?: boolean } = {}): Operation {
     const { operationMs, aliasMs } = this.#parts;
     const moves = aliasMs !== undefined && call.path.endsWith("/updateNetworkInterface");

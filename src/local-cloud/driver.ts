@@ -70,7 +70,7 @@ export interface DriverHost {
 }
 
 /**
- * Brings instances to life. It is told of everything that happens to instances after it has happened; calls never
+ * Brings instances to life. It is notified of everything that happens to instances after it has happened; calls never
  * overlap. `Machine` values are as of the call.
  */
 export interface Driver {
@@ -81,7 +81,7 @@ export interface Driver {
   metadataChanged(machine: Machine): void;
   /** The instance became, or is no longer, load-balanced. */
   membershipChanged(machine: Machine): void;
-  /** Anything may have changed: addresses, firewall rules, load balancers, disks. Told last. */
+  /** Anything may have changed: addresses, firewall rules, load balancers, disks. Called last. */
   changed(): void;
   /** Ends the instance's processes; the instance itself goes on. */
   kill(machine: Machine): void;

@@ -20,7 +20,7 @@ export interface CallEntry extends Entry {
   readonly status: number;
   /** Google's reason, where the call was refused. */
   readonly reason?: string;
-  /** The injected fault that struck the call, which may be a read then; and whether it was carried out all the same. */
+  /** The injected fault that struck the call, which may be a read then; and whether it was carried out anyway. */
   readonly fault?: { readonly kind: FaultKind; readonly carriedOut: boolean };
   /** `projects/p/zones/z/instances/n`, or `bucket/object`. */
   readonly resource?: string;
@@ -73,7 +73,7 @@ export class Journal {
   #entries: JournalEntry[] = [];
   readonly #append: (entry: JournalEntry) => void;
 
-  /** `append` is told of each new entry, so that it can be kept elsewhere too. */
+  /** `append` is called with each new entry, so that it can be kept elsewhere too. */
   constructor(append: (entry: JournalEntry) => void, entries: readonly JournalEntry[] = []) {
     this.#append = append;
     this.#entries = [...entries];

@@ -12,13 +12,13 @@ export const checks = [
   "member-votes",
   /** etcd has no member of the subject's name. */
   "member-absent",
-  /** The subject's API server answers ready, with the options that it is told. */
+  /** The subject's API server answers ready, with the announced options. */
   "api-ready",
   /** The certificate of the subject's API server is valid for all names that the file has. */
   "certificate-names",
-  /** The subject's API server was started with the etcd nodes that it is told of. */
+  /** The subject's API server was started with the announced etcd nodes. */
   "etcd-servers",
-  /** The add-ons that the subject is told to keep in the cluster are there as it is told, and ready. */
+  /** The add-ons that are announced to the subject are in the cluster as announced, and ready. */
   "add-ons-ready",
   /** All nodes of the subject, which is a pool's group in a zone, are ready. */
   "nodes-ready",
@@ -26,7 +26,7 @@ export const checks = [
   "nodes-drained",
   /** The subject, which is an add-on that calls Google, has its grant and is ready. */
   "add-on-runs",
-  /** The subject, which is a Helm chart, is ready; or gone, where replicas are no longer told of it. */
+  /** The subject, which is a Helm chart, is ready; or gone, if it is no longer announced. */
   "chart-ready",
   /** A load balancer that is not Quorate's knows the subject: its health checks or clients arrive there. */
   "reached",

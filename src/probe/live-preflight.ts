@@ -10,7 +10,7 @@ import type { Snapshot } from "./watch.ts";
  * Why a plan may not begin on the live cluster as it reports itself: what the first gate would ask, as far as waiting
  * cannot help. Empty where it may. What is wrong with the subject of the first step, or of the request, is no reason:
  * the plan is there to put that right. What can pass by itself, such as a replica that is still joining, is left to the
- * gates. A plan that is refused already is told of it too, because it may be the cause.
+ * gates. A plan that is refused already reports it too, because it may be the cause.
  */
 export function livePreflight(
   { steps, diagnostics }: ChangePlan,
@@ -59,7 +59,7 @@ function alarms(reports: readonly StatusReport[], subjects: Subjects): Diagnosti
     refusal(
       "Q081",
       `etcd raises an alarm: ${raised.join(", ")}`,
-      "NOSPACE: compact, defragment and disarm it, or grow etcd.disk.sizeGb; CORRUPT: replace that replica first",
+      "NOSPACE: compact and defragment the database, then disarm the alarm; CORRUPT: replace that replica first",
     ).refused,
   ];
 }

@@ -11,7 +11,7 @@ export function missingCharts({ steps }: ChangePlan, observed: Topology, snapsho
   const states = chartStates(replicas, reports);
   const outdated = reports.filter(({ charts }) => charts === undefined).map(({ name }) => name);
   if (states.length > 0 && outdated.length > 0) {
-    const message = `${outdated.join(", ")} cannot install charts yet: an earlier release of Quorate has started what runs there`;
+    const message = `${outdated.join(", ")} cannot install charts yet: the agent there is from an earlier release of Quorate`;
     return [
       warning(message, "Restart these instances, one after another, once they have this release's startup script"),
     ];

@@ -2,18 +2,18 @@ import { quorum } from "../cluster/quorum.ts";
 import type { StatusReport } from "../topology/status-report.ts";
 import type { Snapshot } from "./watch.ts";
 
-/** What a gate is judged on: the members as the replicas have been told, and what they report. */
+/** What a gate is judged on: the announced members, and what the replicas report. */
 export interface View {
   readonly members: readonly string[];
   /** Names of those who run an API server. */
   readonly servers: readonly string[];
-  /** The etcd nodes that each replica is told of, by its name; none where etcd runs beside it. */
+  /** The etcd nodes that are announced to each replica, by its name; none where etcd runs beside it. */
   readonly etcdServers: ReadonlyMap<string, readonly string[]>;
-  /** The options that each replica is told for its API server, by its name. Absent: none. */
+  /** The options that are announced to each replica for its API server, by its name. Absent: none. */
   readonly apiServers?: ReadonlyMap<string, string | undefined>;
-  /** The add-ons that each replica is told to keep in the cluster, by its name. */
+  /** The add-ons that each replica must keep in the cluster, by its name. */
   readonly addOns: ReadonlyMap<string, readonly string[]>;
-  /** The charts that replicas are told to keep in the cluster. Absent: none. */
+  /** The charts that replicas must keep in the cluster. Absent: none. */
   readonly charts?: readonly string[];
   /** How many nodes each group of a pool has, such as `general-b`. */
   readonly groups: ReadonlyMap<string, number>;

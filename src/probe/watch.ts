@@ -14,7 +14,7 @@ export type Snapshot = ReadonlyMap<string, StatusReport>;
 const freshMs = 45_000;
 
 /**
- * Looks at replicas again and again and believes only reports that move: a sequence that was seen once may be a dead
+ * Looks at replicas again and again and believes only reports that move: a sequence that was seen once may be a crashed
  * replica's last word. Time is passed in.
  */
 export class Watch {

@@ -67,7 +67,7 @@ const texts = {
     "To delete them with their data, add --with-volumes: now, or when the cluster is gone",
   ],
   Q131: ["Load balancers are left, and go on costing money", "The run ends with the gcloud commands that delete them"],
-  Q132: ["Volumes or load balancers may be left that cannot be listed", permit],
+  Q132: ["Quorate cannot list volumes or load balancers, so some may remain", permit],
   Q133: ["The volumes to delete cannot be listed", permit],
   Q134: ["Volumes are kept, because instances outside the cluster use them", "To delete them, detach them first"],
 } as const satisfies Partial<Record<Code, readonly [message: string, remedy: string]>>;

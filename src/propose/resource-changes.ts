@@ -86,7 +86,7 @@ const inState = "(in Terraform's state)";
 
 /**
  * A value without what refers to other resources, which nobody knows before apply; null for it in a list. What `later` does not
- * have any more is there all the same: that it goes has to be reviewed.
+ * have any more still exists: that it goes has to be reviewed.
  */
 function known(value: unknown, later?: unknown): unknown {
   if (Array.isArray(value))

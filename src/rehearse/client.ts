@@ -18,7 +18,7 @@ export interface ClientOptions {
 
 /**
  * Writes, reads and watches all the time until the signal is aborted, and tells each request that was made. Nothing is tried
- * again: what a client sees is what is told. Returns when the last request has ended. Watches are connections that last, as
+ * again: what a client sees is what is reported. Returns when the last request has ended. Watches are connections that last, as
  * those of controllers and kubelets do; one that ends is no failure, and another begins.
  */
 export async function runClients(

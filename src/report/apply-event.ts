@@ -38,7 +38,7 @@ export type ApplyEvent =
   | ({ readonly event: "resource-started" } & Omit<ResourceProgress, "elapsedSeconds">)
   | ({ readonly event: "resource-progress" } & ResourceProgress)
   | ({ readonly event: "resource-finished" } & ResourceProgress)
-  /** Told again and again while the gate waits; `reason` says what it still sees. */
+  /** Sent repeatedly while the gate waits; `reason` says what it still sees. */
   | {
       readonly event: "gate-waiting";
       readonly check: Check;

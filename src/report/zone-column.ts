@@ -33,7 +33,7 @@ export const replicaRoles = [
 /** What a picture says below the endpoint and below the zones, where there is something. */
 export const zoneNotes = {
   idle: "load balancer built, without the IP",
-  leftBehind: "without an instance:",
+  orphans: "without an instance:",
 } as const;
 
 /** A replica that is removed and created again under its name is another one on each side. */
@@ -77,8 +77,8 @@ export function zoneColumns(
   }));
 }
 
-/** etcd members, disks and addresses whose instance is gone, in words; empty where nothing is left behind. */
-export function leftBehind(topology: Topology): readonly string[] {
+/** etcd members, disks and addresses whose instance is gone, in words; empty if there are none. */
+export function orphanPhrases(topology: Topology): readonly string[] {
   const instances = instanceNames(topology);
   const names = [...topology.members, ...topology.orphans.map((each) => each.name)];
   return [...new Set(names.filter((name) => !instances.includes(name)))].sort().map((name) => {

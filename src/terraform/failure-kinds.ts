@@ -3,7 +3,7 @@ import { hashesVariable } from "./google-provider.ts";
 import { parseLockInfo } from "./lock-info.ts";
 import type { TerraformDiagnostic, TerraformErrorCode } from "./terraform-error.ts";
 
-/** A kind of failure, told by what Terraform and the google provider are known to say. */
+/** A kind of failure, recognized by what Terraform and the google provider are known to say. */
 export interface Kind {
   readonly code: TerraformErrorCode;
   /** What to do; where it depends on what was said, that text gives it. */

@@ -88,7 +88,7 @@ function parseChange(resource: JsonRecord): PlannedChange {
     afterUnknown: change["after_unknown"],
     ...(sensitive.length === 0 ? {} : { sensitive }),
     replacePaths: Array.isArray(change["replace_paths"]) ? change["replace_paths"].map(parsePath) : [],
-    // An import by identity has no ID, but is one all the same.
+    // An import by identity has no ID, but is still an import.
     importing: isRecord(importing) ? textOf(importing["id"]) : null,
   };
 }

@@ -4,7 +4,7 @@ import { network } from "../cluster/file/network.ts";
 import { logicalId, metadataKey, resourceType } from "./names.ts";
 import { type Resource, View } from "./resource.ts";
 
-/** What each section of the cluster file has replicas told, beside the cluster's name. */
+/** What each section of the cluster file announces to replicas, beside the cluster's name. */
 interface ClusterMetadata {
   readonly name: string;
   readonly network: z.output<typeof network.metadata>;

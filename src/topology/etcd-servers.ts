@@ -1,7 +1,7 @@
 import { sorted } from "./sorted.ts";
 import type { Instance } from "./topology.ts";
 
-/** The hosts of these etcd nodes, as an API server is told of them. */
+/** The hosts of these etcd nodes, as they are announced to an API server. */
 export function etcdHosts(nodes: readonly Pick<Instance, "name" | "zone">[]): readonly string[] {
   return sorted(nodes.map(hostOf));
 }

@@ -24,7 +24,7 @@ export function lackingKeys(metadata: Attributes): readonly string[] {
   const cluster = metadata.text(metadataKey.cluster);
   const settings = readClusterMetadata(cluster);
   const within = settings === undefined ? [] : lackingPaths(settings, JSON.parse(cluster));
-  // Who runs no member of etcd is told of no version.
+  // An instance without a member of etcd gets no version of it.
   const expected = Object.keys(earlier).filter(
     (key) => key !== metadataKey.etcdVersion || !metadata.has(metadataKey.etcdServers),
   );

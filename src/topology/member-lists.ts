@@ -41,7 +41,7 @@ export interface Unseen {
   readonly replicas: readonly string[];
 }
 
-/** Names that some instances were told of, and that have none. */
+/** Names that were announced to some instances, and that have no instance. */
 export function namesWithoutInstance(lists: readonly MemberList[], instances: readonly string[]): Unseen {
   const { remove } = agreedMembers(lists, instances);
   const toRemove = lists.flatMap((list) => list.remove);

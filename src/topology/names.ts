@@ -152,7 +152,7 @@ export const addressMover = {
 export const metadataKey = {
   /** Settings of the whole cluster, as JSON. */
   cluster: "quorate-cluster",
-  /** `{ "members": […], "remove": […] }`, and what else all instances are told (member-lists.ts). */
+  /** `{ "members": […], "remove": […] }`, and what else is announced to all instances (member-lists.ts). */
   members: "quorate-members",
   role: "quorate-role",
   kubernetesVersion: "quorate-kubernetes-version",

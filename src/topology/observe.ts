@@ -60,7 +60,7 @@ export function observe(resources: readonly Resource[]): Observation {
 }
 
 /**
- * Names that some instances were told of, though the state knows no instance of that name: the run that made it may have died
+ * Names that were announced to some instances, though the state knows no instance of that name: the run that made it may have died
  * before it could write so. Until it is found, a member counts as one to remove.
  */
 export function withoutInstance(resources: readonly Resource[]): Unseen {

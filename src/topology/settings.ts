@@ -25,7 +25,7 @@ export function desiredSettings({ name, project, region, network, endpoint }: Cl
 }
 
 /**
- * The settings that resources show: their attributes, and what the first instance was told; undefined without either. Where
+ * The settings that resources show: their attributes, and the first instance's metadata; undefined without either. Where
  * the rule that lets clients in was deleted, no range is allowed: the plan's next step creates the rule again.
  */
 export function observeSettings(view: View, instances: [string, Attributes][]): ClusterSettings | undefined {
@@ -54,20 +54,20 @@ export function observeSettings(view: View, instances: [string, Attributes][]): 
 }
 
 /**
- * The ranges that may reach the API, and the names for which certificates are valid. What replicas are told counts when all of
+ * The ranges that may reach the API, and the names for which certificates are valid. What is announced to replicas counts when all of
  * them know it; some kinds of endpoints tell them the ranges, too.
  */
 function observeLists(view: View, instances: [string, Attributes][]) {
-  const told = instances.flatMap(
+  const announced = instances.flatMap(
     ([, instance]) => readClusterMetadata(instance.map("metadata").text(metadataKey.cluster))?.endpoint ?? [],
   );
   const open = view.get(resourceType.firewall, logicalId.api)?.texts("source_ranges") ?? [];
   const isKnown = (range: string) =>
-    told.every((endpoint) => !("allowedCidrs" in endpoint) || endpoint.allowedCidrs.includes(range));
-  const names = told[0]?.extraSans ?? [];
+    announced.every((endpoint) => !("allowedCidrs" in endpoint) || endpoint.allowedCidrs.includes(range));
+  const names = announced[0]?.extraSans ?? [];
   return {
     allowedCidrs: sorted(open.filter(isKnown)),
-    extraSans: sorted(names.filter((name) => told.every(({ extraSans }) => extraSans.includes(name)))),
+    extraSans: sorted(names.filter((name) => announced.every(({ extraSans }) => extraSans.includes(name)))),
   };
 }
 

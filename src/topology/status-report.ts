@@ -61,7 +61,7 @@ export const statusReport = z.object({
     .optional(),
   /** The mark of the options that its API server runs with; null without any. Absent from reports of earlier versions. */
   apiServer: name.nullish(),
-  /** The add-ons that are in the cluster as it is told, and ready. Absent from reports of earlier versions. */
+  /** The add-ons that are in the cluster as announced, and ready. Absent from reports of earlier versions. */
   addOns: names.optional(),
   /**
    * Of the add-ons that need a grant, those that have it. The others are off, and count as ready. null while that is not known; absent
@@ -69,13 +69,13 @@ export const statusReport = z.object({
    */
   granted: names.nullish(),
   /**
-   * Before a deletion: some of the Services that still have load balancers. null unless it is told to delete them, and its API server
+   * Before a deletion: some of the Services that still have load balancers. null unless it must delete them, and its API server
    * refuses new ones. Absent from reports of earlier versions.
    */
   balancers: z.array(podName).max(5).readonly().nullish(),
   /**
-   * Of each chart that it is told of, or that is not removed yet: why it is not ready; null where it is. null as a whole while that is
-   * not known, or cannot be read: the rest of the report counts all the same. Absent from reports of earlier versions.
+   * Of each chart that is announced to it, or that is not removed yet: why it is not ready; null where it is. null as a whole while that is
+   * not known, or cannot be read: the rest of the report still counts. Absent from reports of earlier versions.
    */
   charts: z.record(name, reason.nullable()).readonly().nullable().catch(null).optional(),
   /** How many nodes of each group are ready, such as `general-b`. null while that is not known; absent from reports of earlier versions. */

@@ -108,6 +108,6 @@ export interface Topology<Endpoint extends EndpointState = EndpointState> {
   readonly outdated?: readonly OutdatedPart[];
   /** Nodes for workloads. Absent: there are none. */
   readonly pools?: readonly Pool[];
-  /** Groups of nodes that replicas are told to take all pods from, such as `general-b`. Some may be gone. Absent: none. */
+  /** Groups of nodes that replicas must take all pods from, such as `general-b`. Some may be gone. Absent: none. */
   readonly draining?: readonly string[];
 }

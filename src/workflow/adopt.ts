@@ -9,7 +9,7 @@ import type { Cloud } from "./ports.ts";
 /**
  * The topology with the replicas whose instance exists though Terraform's state does not know it: the call that created it
  * was carried out, and then its answer was lost, or the state could not be written. They are looked for under the names
- * of members, of disks that are left and of those that some instances were told of, in the zones that a replica may be in. Until Terraform has read
+ * of members, of disks that are left and of those that were announced to some instances, in the zones that a replica may be in. Until Terraform has read
  * them, they are taken to look like those that are known. With them, or where the endpoint's IP has no holder, the state may
  * be an older one: then the parts of the endpoint are looked for, too.
  */
@@ -21,8 +21,8 @@ export async function adopt(
 ): Promise<Topology> {
   const known = new Set(instanceNames(topology));
   if (known.size === 0) return topology;
-  const told = [...members, ...replicas];
-  const names = sorted([...topology.members, ...topology.orphans.map(({ name }) => name), ...told]);
+  const announced = [...members, ...replicas];
+  const names = sorted([...topology.members, ...topology.orphans.map(({ name }) => name), ...announced]);
   const shape = endpointShape(topology.endpoint.kind);
   const possible = sorted([...zones, ...shape.zones(topology.endpoint)]);
   const found = await Promise.all(
@@ -50,7 +50,7 @@ export async function adopt(
   const grown: Topology = {
     ...adopted.reduce((all, { fleet, instance }) => fleet.with(all, [...fleet.of(all), instance]), topology),
     orphans: topology.orphans.filter(({ name }) => !isAdopted(name)),
-    remove: topology.remove.filter((name) => !(told.includes(name) && isAdopted(name))),
+    remove: topology.remove.filter((name) => !(announced.includes(name) && isAdopted(name))),
     endpoint: shape.extend(
       topology.endpoint,
       adopted.flatMap(({ fleet, instance }) => (fleet.serves ? instance.zone : [])),
@@ -122,7 +122,7 @@ export function partsOfOrphan(fleet: Fleet, { name, address, etcdDisk }: Orphan)
 
 /**
  * The topology with those among its members whom the state knows nothing of, not even a disk: they were found because some
- * replica was told of them. Were that word taken back instead of given to all, and the run killed before the state is
+ * replica has them in its metadata. If they were removed there instead of announced to all, and the run died before the state is
  * written, nobody would know their names any more.
  */
 export function nameUnknown(topology: Topology, stored: Topology): Topology {

@@ -113,7 +113,7 @@ export class ApplyLock {
       const held = await this.#slot.read();
       if (held !== undefined && this.#isOurs(held.text)) await this.#slot.clear(held.version);
     } catch {
-      // What the run has done is what people have to be told.
+      // People need the result of the run, not this error.
     }
   }
 

@@ -23,7 +23,7 @@ export async function applyReviewed(step: DetailedStep, workspace: Workspace): P
 }
 
 /**
- * Tells every replica of the topology's membership, where a run that was killed has told only some. Nothing else may
+ * Announces the topology's membership to every replica, if a killed run has reached only some. Nothing else may
  * change by it, but what is left of `drift` that was set back.
  */
 export async function announceToAll(

@@ -26,7 +26,7 @@ export function observeState(resources: readonly Resource[], wanted?: Wanted): T
       throw new RunError(
         "unusable-state",
         `All instances of the cluster are gone. Only these data disks are left: ${observation.disks.join(", ")}`,
-        "Restore it from a backup, or run `quorate delete` to clear away what is left",
+        "Quorate cannot restore a cluster yet. Copy the data that you need from these disks, then run `quorate delete`",
       );
     case "foreign":
       throw new RunError(

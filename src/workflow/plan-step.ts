@@ -22,7 +22,7 @@ export async function planStep(step: DetailedStep, workspace: Workspace, known =
   return before === null && after === null ? [] : guard(plan.changes, reviewedChanges(changes, before, after, known));
 }
 
-/** The instances that come with a step, where others are there already and have to be told of them afterwards. */
+/** The instances that come with a step, if others exist already, to which they must be announced afterwards. */
 function createdBy({ before, after }: DetailedStep): string[] {
   const existing = before === null ? [] : instanceNames(before);
   if (existing.length === 0 || after === null) return [];

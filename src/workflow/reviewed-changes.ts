@@ -8,7 +8,7 @@ import type { Topology } from "../topology/topology.ts";
 import { foundBeside } from "./adopt.ts";
 
 /**
- * What a real plan of a step may hold (R8): the changes that were reviewed, and that each replica which exists is told
+ * What a real plan of a step may hold (R8): the changes that were reviewed, and that each replica which exists gets
  * the membership of the step's end, which is reviewed as the step's topology. Replicas that a torn step has left with
  * different lists are brought together by that. What the state, as it is `known`, does not have of the step's beginning is
  * imported, and else it changes as anything else does.
@@ -63,7 +63,7 @@ function withTelling(
   ];
 }
 
-/** Stands for whatever a replica was told before. Not empty: an empty one would make all metadata new. */
+/** Stands for whatever was announced to a replica before. Not empty: an empty one would make all metadata new. */
 const anyList = "any list";
 
 function telling(change: ResourceChange, after: Topology | null): ResourceChange {

@@ -2,7 +2,7 @@ import type { Action } from "../plan/resource-change.ts";
 import type { ApplyEvent } from "../report/apply-event.ts";
 import type { TerraformEvent } from "../terraform/message.ts";
 
-/** What of Terraform's running commentary is told to people; undefined for the rest. */
+/** What of Terraform's running commentary is shown to people; undefined for the rest. */
 export function applyEventOf(event: TerraformEvent): ApplyEvent | undefined {
   switch (event.type) {
     case "apply-start": {

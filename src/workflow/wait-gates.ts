@@ -21,7 +21,7 @@ const longestLine = 400;
 /** Where there is more to say than to look at the replica. */
 const remedies: Partial<Record<Gate["check"], string>> = {
   "balancers-gone":
-    "`kubectl describe service` shows the cause. Then run the same command again, or add --keep-balancers to delete the cluster all the same",
+    "`kubectl describe service` shows the cause. Then run the same command again, or add --keep-balancers to delete the cluster anyway",
 };
 
 export interface GateWait {
@@ -82,7 +82,7 @@ export function interrupted(): RunError {
 
 async function timedOut(gate: Gate, { topology, cloud, timeoutMs }: GateWait, reason: string): Promise<RunError> {
   const replica = allInstances(topology).find(({ name }) => name === gate.subject);
-  // Which gate did not hold has to be told, also where the console may not be read.
+  // The error must name the gate that did not hold, even if the console may not be read.
   const lines = replica === undefined ? [] : await cloud.serialConsole(replica).catch(() => []);
   return new RunError(
     "gate-timeout",

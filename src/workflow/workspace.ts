@@ -70,7 +70,7 @@ export class Workspace {
     const { googleProviderVersion } = settings;
     const { backendConfig } = storage;
     await this.#locked(async () => {
-      // Terraform would write it itself, and lock the state for that whatever it is told about locks.
+      // Terraform would write it itself, and lock the state for that even with -lock=false.
       if (state === undefined) await storage.createState?.(emptyState(randomUUID()));
       await terraform.init({ googleProviderVersion, reconfigure: true, backendConfig });
     });
@@ -129,7 +129,7 @@ export class Workspace {
     try {
       await this.#locked(() => this.#options.terraform.apply(planFile));
     } catch (error) {
-      // Why it has failed is what has to be told. A second interrupt allows no other Terraform: the next run untaints then.
+      // The error must say why it has failed. A second interrupt allows no other Terraform: the next run untaints then.
       await this.#untaint().catch(() => this.#options.onTainted?.());
       throw error;
     }

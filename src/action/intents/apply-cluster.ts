@@ -20,7 +20,7 @@ export interface ClusterApply {
   readonly commit: string;
   /** Whether the plan may be applied: asked with the lock held, of the plan that would be applied then. */
   readonly accept: (plan: Plan) => boolean | Promise<boolean>;
-  /** Told each time a step begins or ends, with a list of steps in Markdown. */
+  /** Called each time a step begins or ends, with a list of steps in Markdown. */
   readonly onProgress: (steps: string) => Promise<void>;
 }
 

@@ -87,7 +87,7 @@ async function show(run: Run, pull: PullRequest, change: PlannedChange, notice?:
   return ending;
 }
 
-/** Told only where there is something to apply: to know what a merge starts costs a call. */
+/** Present only if there is something to apply: to know what a merge starts costs a call. */
 async function nextOf(run: Run, { head, base }: PullRequest, change: PlannedChange): Promise<string> {
   if (!change.clusters.some(hasSteps)) return "";
   const workflow = await runningWorkflow(run, base.branch, process.env);
@@ -95,7 +95,7 @@ async function nextOf(run: Run, { head, base }: PullRequest, change: PlannedChan
   return nextAction(change, { head: head.sha, baseBranch: base.branch, workflow, verifies, applyBeforeMerge });
 }
 
-/** Told only where the plan will be a record of review. */
+/** Present only if the plan will be a record of review. */
 async function gapOf({ github }: Run, { base }: PullRequest, { clusters }: PlannedChange): Promise<string | undefined> {
   const isRecord = clusters.some((each) => hasSteps(each) && isVerified(each));
   return isRecord ? reviewGap(await readBranchRules(github, base.branch), base.branch) : undefined;

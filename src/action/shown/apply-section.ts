@@ -15,7 +15,7 @@ export interface Outcome {
   readonly applied: Applied;
   /** What was reviewed; undefined where nothing was. */
   readonly reviewed: Reviewed | undefined;
-  /** Whether the run was started for this cluster; of others it is only told that they wait for something. */
+  /** Whether the run was started for this cluster; of other clusters the text only says that they wait. */
   readonly expected: boolean;
   /** The replica that was to be replaced. */
   readonly replica?: string;

@@ -55,7 +55,7 @@ function row(cluster: PlannedCluster): string {
   return `| ${name} | ${phrase} | ${riskCell(cluster)} | ${verdictCell(plan.verdict)} |`;
 }
 
-/** A file is told only where it is not named as its cluster. */
+/** A file is shown only if it is not named after its cluster. */
 function nameOf({ spec, file }: PlannedCluster): string {
   const isNamedAlike = /([^/]*)\.ya?ml$/.exec(file.file)?.[1] === spec.name;
   return isNamedAlike ? inlineText(spec.name) : `${inlineText(spec.name)} ${inlineCode(clip(file.file, 60))}`;

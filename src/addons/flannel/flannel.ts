@@ -70,7 +70,7 @@ const daemonSet = (settingsOfPods: object): Manifest => ({
   metadata: { name: "flannel", namespace, labels },
   spec: {
     selector: { matchLabels: labels },
-    // Pods keep their network meanwhile. Dead nodes count, and must not hold up the others.
+    // Pods keep their network meanwhile. Nodes that are down count, and must not hold up the others.
     updateStrategy: { type: "RollingUpdate", rollingUpdate: { maxUnavailable: "51%" } },
     template: {
       metadata: { labels, annotations: { "quorate.dev/settings": JSON.stringify(settingsOfPods) } },

@@ -64,7 +64,7 @@ const inWords: Readonly<Record<string, string>> = {
   [`remove ${noBalancers}`]: "let Services have load balancers again",
 };
 
-/** Each once, whoever is told of it. */
+/** Each once, however many replicas get it. */
 function addOnParts(before: Topology, after: Topology): string[] {
   const changes = instancesOf(after).flatMap(({ fleet, instance }) => {
     const was = find(before, fleet, instance.name);

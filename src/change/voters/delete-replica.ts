@@ -5,7 +5,7 @@ import { find, type Proposal, type Situation } from "../situation.ts";
 
 /**
  * Deletes the instance, data disk and address of a name that is no member, and whatever nothing needs after it (R3). From
- * then on nobody is told to remove the name.
+ * then on no metadata asks for the removal of the name.
  */
 export function deleteReplica({ current, target }: Situation, fleet: Fleet, name: string): Proposal {
   const left = fleet.with(

@@ -5,7 +5,7 @@ import { has, leaving, type Situation } from "../situation.ts";
 import { countIn } from "./add-replica.ts";
 
 /**
- * Dead replicas first; then those that come back anew, while most others are there; then one of the zone with the most
+ * Unhealthy replicas first; then those that are recreated, while most others are there; then one of the zone with the most
  * replicas; the last by name.
  */
 export function nextLeaving(situation: Situation, fleet: Fleet): Instance | undefined {

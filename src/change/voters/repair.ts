@@ -8,7 +8,7 @@ import { removeSafely } from "./membership.ts";
 import { removeMember } from "./remove-member.ts";
 
 /**
- * Finishes what is begun, before anything new: members whose instance has vanished, replicas that were told to leave. An
+ * Finishes what is begun, before anything new: members whose instance has vanished, replicas whose removal is announced. An
  * interrupted plan goes on here (R11).
  */
 export function repair(situation: Situation, fleet: Fleet): Proposal | Refusal | undefined {
@@ -27,7 +27,7 @@ export function clearOrphans(situation: Situation, fleet: Fleet): Proposal | und
 }
 
 /**
- * A replica that lost its membership is never made a member again: it is deleted, even if it is wanted anew (R9). Before that,
+ * A replica that lost its membership is never made a member again: it is deleted, even if it is wanted again (R9). Before that,
  * a removal that was torn is repeated until it is whole.
  */
 function finishRemoval(situation: Situation, fleet: Fleet, name: string): Proposal {

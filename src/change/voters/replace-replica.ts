@@ -71,7 +71,7 @@ function unknownReplica(
   return diagnose(`${name} cannot be replaced: the cluster does not exist`, "Create the cluster with `quorate apply`");
 }
 
-/** Whether a replica is still on its way in: not told to all, or a member that gets no traffic yet. */
+/** Whether a replica is still on its way in: not announced to all, or a member that gets no traffic yet. */
 function isJoining(fleet: Fleet, current: Topology, desired: Topology, replica: Instance): boolean {
   if (!enrolled(current, fleet).includes(replica.name)) return true;
   const stopped = restarting({ current, target: desired, health: null, acceptOutage: false }, fleet);
@@ -124,7 +124,7 @@ export function refusalToReplace({ subject: name, before }: Proposal, health: He
     return refusal(
       "Q053",
       `${name} cannot be replaced: etcd has lost quorum (${healthy.length} of ${members.length} voters are healthy), so it can neither add nor remove a member`,
-      `Run \`quorate status\`, and start or reset the instances that do not report, until ${quorum(members.length)} vote. Without a quorum, running replicas also look unhealthy. If the disks are lost, restore the cluster from a backup`,
+      `Run \`quorate status\`, and start or reset the instances that do not report, until ${quorum(members.length)} vote. Without a quorum, running replicas also look unhealthy. If the disks are lost, create a new cluster: this one cannot be restored yet`,
     );
   }
   if (down.length === 0 || others.length - down.length >= quorum(others.length)) return undefined;

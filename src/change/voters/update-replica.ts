@@ -34,7 +34,7 @@ export function restartSafely(situation: Situation, fleet: Fleet): Proposal | un
   const out =
     due.find((each) => isIdle(situation, each)) ??
     due.find((each) => !endpointSteps(current).reaches(current.endpoint, each));
-  // Nobody waits for a dead replica before the others know the etcd nodes.
+  // No gate waits for an unhealthy replica before the others know the etcd nodes.
   const replica =
     out ?? able.find(({ name }) => fleet.votes || healthyServers(situation, [name]).length > 0) ?? able[0];
   if (replica === undefined) return undefined;

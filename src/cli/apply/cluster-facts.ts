@@ -14,7 +14,7 @@ export async function clusterFacts(
   path: string,
 ): Promise<ClusterFacts> {
   const { name: cloud, isLocal } = cloudName(process.env);
-  // What has been done is told also where the state cannot be read just now.
+  // What has been done is shown even if the state cannot be read just now.
   const resources = await storedResources(storage).catch(() => []);
   return {
     topology,

@@ -28,7 +28,7 @@ export async function replace(
   const request: ChangeRequest = { kind: "replace", replica, again: options.again };
   const file = await readClusterFile(path);
   const spec = hasErrors(file.diagnostics) ? undefined : file.spec;
-  // A file with errors is told of by the run; a name with a typing mistake needs no run to be seen.
+  // The run reports errors in the file; a name with a typing mistake needs no run to be seen.
   if (spec !== undefined && instanceSpecs(spec).every((each) => each.spec.name !== replica)) {
     tellDiagnostics(screen, propose({ spec, observed: null, basis: "spec", request }).diagnostics, []);
     return 1;

@@ -8,7 +8,7 @@ const mostLogs = 50;
  * gets what people may see, and nothing that Terraform calls sensitive.
  */
 export class RunLog {
-  /** Relative to the current folder, as people are told of it; undefined if it could not be written. */
+  /** Relative to the current folder, as the output shows it; undefined if it could not be written. */
   get file(): string | undefined {
     return this.#file && relative("", this.#file);
   }

@@ -30,7 +30,7 @@ export function local(root: Command, screen: Screen, finish: (code: ExitCode) =>
       new Option(
         "--driver <driver>",
         "simulated control planes, or real ones in network namespaces of this machine (needs Linux and root), " +
-          "as plain processes or on machines with systemd and containers (default: as last time; first: simulated)",
+          "as plain processes or on machines with systemd and containers (default: the last driver used, otherwise simulated)",
       ).choices(["simulated", "namespaces", "machines"]),
     )
     .addOption(newProjects())

@@ -107,7 +107,7 @@ async function exercise(stage: LabWorkloads, patienceSeconds: number, tell: Tell
     () => isEnough,
     (run) => tell(`Deployment: ${run.title}: ${run.problem ?? "done"}`),
   );
-  // It rejects when the lab closes after an error, which is told elsewhere.
+  // It rejects when the lab closes after an error, which is reported elsewhere.
   repeating.catch(() => undefined);
   const finish = async () => {
     isEnough = true;
@@ -139,7 +139,7 @@ function noting(steps: StepRun[], tell: Tell, onStep: () => void): Tell {
 async function lookOften(lab: RehearsalLab, spec: ClusterSpec, moments: Moment[], over: AbortSignal): Promise<void> {
   while (!over.aborted) {
     const moment = await lab.look(spec).catch(() => undefined);
-    // The cloud is gone only when the rehearsal has failed, which is told elsewhere.
+    // The cloud is gone only when the rehearsal has failed, which is reported elsewhere.
     if (moment === undefined) return;
     moments.push(moment);
     await pause(lookMs, undefined, { signal: over }).catch(() => undefined);

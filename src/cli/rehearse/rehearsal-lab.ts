@@ -74,7 +74,7 @@ export class RehearsalLab {
     await rm(this.#directory, { recursive: true, force: true });
   }
 
-  /** Runs `quorate apply` to its end; whether it succeeded. Its lines are told as they come. */
+  /** Runs `quorate apply` to its end; whether it succeeded. Its lines are passed on as they come. */
   async apply(text: string, gateSeconds: number, tell: (line: string) => void): Promise<boolean> {
     await writeFile(join(this.#directory, "cluster.yaml"), rehearsalFile(text));
     const words = [program, "apply", "cluster.yaml", "--yes", "--gate-timeout", String(gateSeconds)];

@@ -23,7 +23,7 @@ const pauseMs = 3_000;
 /** Clusters that are looked at together. */
 const atOnce = 16;
 /** Moves to the upper left corner and clears the terminal from there. */
-const anew = "\u001b[H\u001b[J";
+const clearScreen = "\u001b[H\u001b[J";
 
 const exitCodes = { healthy: 0, degraded: 2, unknown: 1, missing: 3, down: 3 } as const;
 /** The worst first: it decides for several clusters. */
@@ -50,26 +50,26 @@ export async function status(paths: readonly string[], options: StatusOptions, s
 
 /** Looks until every cluster is healthy or the time is up, and tells meanwhile how those are that are not. */
 async function lookUntil(looks: readonly ClusterLook[], end: number, screen: Screen): Promise<readonly Looked[]> {
-  let told = "";
+  let shown = "";
   let looked = await whileWaiting("Reading what the replicas report", lookAtAll(looks), screen);
   for (; systemClock.now() < end; looked = await lookAtAll(looks)) {
     const ill = looked.filter(({ status }) => status.condition !== "healthy");
     if (ill.length === 0) break;
     const text = ill.map(({ status }) => `Waiting for ${status.cluster}: ${printable(status.summary)}\n`).join("");
-    if (text !== told) screen.tell(text);
-    told = text;
+    if (text !== shown) screen.tell(text);
+    shown = text;
     await pause();
   }
   return looked;
 }
 
-/** Shows how clusters are until the process is ended: anew in the same place on a terminal, elsewhere after each change. */
+/** Shows how clusters are until the process is ended: redrawn in place on a terminal, elsewhere after each change. */
 async function watch(looks: readonly ClusterLook[], screen: Screen): Promise<never> {
   let shown = "";
   let looked = await whileWaiting("Reading what the replicas report", lookAtAll(looks), screen);
   for (;;) {
     const text = textOf(looked, screen);
-    if (screen.interactive) screen.print(`${anew}${text}\nCtrl-C ends this.\n`);
+    if (screen.interactive) screen.print(`${clearScreen}${text}\nCtrl-C ends this.\n`);
     else if (text !== shown) screen.print(`${text}\n`);
     shown = text;
     await pause();

@@ -14,7 +14,7 @@ export function shownWith(text: string, { color, unicode }: Abilities): string {
 
 /**
  * What writes to a stream until that fails, and from then on drops everything: a broken pipe or a lost terminal must not end
- * what the process is doing. `onLost` is told the first failure.
+ * what the process is doing. `onLost` is called with the first failure.
  */
 export function outputTo(
   stream: NodeJS.WritableStream,

@@ -9,7 +9,7 @@ import { nodeCountProblem, replicaCountProblem } from "./count-problem.ts";
 export interface EditedList {
   /** What one of them is. */
   readonly noun: "replica" | "etcd node";
-  /** How quorate remove is told that this list is meant. */
+  /** What selects this list in quorate remove. */
   readonly asked: string;
   readonly path: Path;
   /** undefined where the cluster has no such instances. */

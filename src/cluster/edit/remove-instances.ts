@@ -23,8 +23,8 @@ export function removeInstances(
     const unknown = targets.filter((target) => meant(target).length === 0);
     const removed = instances.filter((instance) => targets.some((target) => meant(target).includes(instance)));
     const count = removed.length > 0 ? list.countProblem(spec, instances.length - removed.length) : undefined;
-    const strangers = [...new Set(unknown)].map((target) => unknownTarget(spec, list, instances, target));
-    const problems = [...strangers, ...(count ? [count] : [])];
+    const notFound = [...new Set(unknown)].map((target) => unknownTarget(spec, list, instances, target));
+    const problems = [...notFound, ...(count ? [count] : [])];
     if (problems.length > 0) return { problems };
     const indices = new Set(removed.map((instance) => instances.indexOf(instance)));
     return { splices: dropEntries(written, indices), removed };

@@ -17,7 +17,10 @@ const replica = z
     zone: named(zoneName, { title: "Zone", description: "Zone of the region.", examples: ["europe-west1-b"] }),
     machineType: machineType("Machine type of this replica, instead of controlPlane's.").optional(),
   })
-  .meta({ title: "Replica", description: "One control-plane instance with its etcd member." });
+  .meta({
+    title: "Replica",
+    description: "One control-plane instance. It runs a member of etcd, unless etcd is external.",
+  });
 
 const schema = z
   .strictObject({
@@ -32,7 +35,8 @@ const schema = z
     }),
     replicas: z.array(replica).meta({
       title: "Replicas",
-      description: "1, 3, 5 or 7 control-plane instances. The first one initialises a new cluster.",
+      description:
+        "1, 3, 5 or 7 control-plane instances; with external etcd, any number from 1 to 7. The first one initialises a new cluster.",
       minItems: 1,
       maxItems: 7,
     }),

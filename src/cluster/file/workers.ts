@@ -70,14 +70,14 @@ const pool = z
         }),
       )
       .default([])
-      .meta({ title: "Taints", description: "What keeps pods off its nodes that do not tolerate it." }),
+      .meta({ title: "Taints", description: "Taints of the pool's nodes. Only pods that tolerate them run there." }),
     spot: z.boolean().default(false).meta({
       title: "Spot",
       description: "Spot VMs cost less, and Compute Engine may stop them at any time.",
     }),
     autoRepair: z.boolean().default(true).meta({
       title: "Auto repair",
-      description: "Compute Engine makes a node again whose kubelet or containerd has not answered for five minutes.",
+      description: "Compute Engine recreates a node if its kubelet or containerd has not answered for five minutes.",
     }),
     serviceAccount: named(accountId, {
       title: "Service account",

@@ -80,7 +80,7 @@ export function startOf(node: unknown): number | undefined {
   return (node as Node | null | undefined)?.range?.[0];
 }
 
-/** A node's value for a message: lists and mappings are only told apart, never built. */
+/** A node's value for a message: lists and mappings are only distinguished, never built. */
 export function plain(node: unknown): unknown {
   if (isScalar(node)) return node.value;
   if (isSeq(node)) return [];

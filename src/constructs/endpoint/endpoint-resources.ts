@@ -22,7 +22,7 @@ export interface EndpointResources {
   holds(replica: string): boolean;
   /** The external IPs of a replica's network interface. */
   accessConfig(replica: string): { readonly natIp: string; readonly networkTier: string }[];
-  /** What a replica is told of it, beside the cluster's settings. Absent: nothing. */
+  /** What a replica's metadata says about it, beside the cluster's settings. Absent: nothing. */
   metadata?(replica: string): Readonly<Record<string, string>>;
   /** Attributes of instances that these change themselves: Terraform leaves them alone. Absent: none. */
   readonly changedByReplicas?: readonly string[];

@@ -4,7 +4,7 @@ import type { Topology } from "../../topology/topology.ts";
 
 /**
  * What endpoints have in common, as `EndpointResources` asks, whose load balancers nobody commands: no instance waits for them, and
- * replicas are told whether they take connections.
+ * the metadata of replicas says whether they take connections.
  */
 export abstract class SelfClosingResources {
   protected readonly topology: Topology<SelfClosing>;

@@ -4,7 +4,8 @@ import { type Finding, missing, ok, unknown } from "../finding.ts";
 import { provideAccount, provideRole, trustCluster } from "../grant-commands.ts";
 import type { Subject } from "../subject.ts";
 
-const advice = "Go on where a command finds that something exists; repeat one that does not find a new account yet";
+const advice =
+  "Ignore errors that say `already exists`. If a command cannot find a new service account, wait and run it again";
 
 /** Each add-on that calls Google has its role, with all that this release needs. */
 export function addOnRoles({ spec }: Subject, { addOns }: Answers): readonly Finding[] {

@@ -22,7 +22,7 @@ export const faultShape = z
     nth: z.int().min(1).default(1),
     /** How many are struck from there on; 0: all, until the fault is cleared. */
     count: z.int().min(0).default(1),
-    /** The call is carried out all the same, and only its answer is lost. */
+    /** The call is carried out anyway, and only its answer is lost. */
     carriedOut: z.boolean().default(false),
     /** The call is accepted, and its operation fails. */
     late: z.boolean().default(false),

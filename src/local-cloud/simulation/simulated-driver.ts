@@ -129,7 +129,7 @@ function argumentsOf({ metadata }: Machine): string | undefined {
   return [metadata[metadataKey.etcdServers], metadata[metadataKey.apiServer]].join("") || undefined;
 }
 
-/** An API server that is told of other etcd nodes or options starts again with these. Nobody is served meanwhile. */
+/** An API server that gets other etcd nodes or options starts again with these. Nobody is served meanwhile. */
 function restartApi(world: World, machine: Machine): void {
   const replica = world.replicas.get(machine.id);
   const startedWith = argumentsOf(machine);

@@ -6,7 +6,7 @@ import type { World } from "./world.ts";
 /** How long an instance waits for Compute Engine before it asks again. */
 const patienceMs = 5000;
 
-/** Who has its cluster's virtual IP passes it on when it is closed or dead: another replica takes it, with the rights that it has. */
+/** The holder of a virtual IP passes it on when it is closed or unhealthy: another replica takes it, with the rights that it has. */
 export function passVirtualIps(world: World): void {
   for (const key of world.clusters.keys()) {
     const machines = world.machines().filter((machine) => world.keyOf(machine) === key);

@@ -1,14 +1,14 @@
 import { optionsMark } from "../../topology/api-server.ts";
 import type { View } from "../view.ts";
 
-/** The subject's API server answers ready, with the options that it is told: one with others is about to restart. */
+/** The subject's API server answers ready, with the announced options: one with others is about to restart. */
 export function apiReady(subject: string, { snapshot, apiServers }: View): string | undefined {
   const report = snapshot.get(subject);
   if (report === undefined) return `${subject} not reporting yet`;
-  const told = optionsMark(apiServers?.get(subject));
-  const hint = told === null ? "" : " with the options of controlPlane.apiServer";
+  const announced = optionsMark(apiServers?.get(subject));
+  const hint = announced === null ? "" : " with the options of controlPlane.apiServer";
   if (!report.apiReady) return `the API server of ${subject} is not ready${hint}`;
-  if ((report.apiServer ?? null) === told) return undefined;
+  if ((report.apiServer ?? null) === announced) return undefined;
   return report.apiServer === undefined
     ? `${subject} takes options for its API server only after its next restart`
     : `the API server of ${subject} still runs with other options`;

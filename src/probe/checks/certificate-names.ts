@@ -1,6 +1,6 @@
 import type { View } from "../view.ts";
 
-/** The certificate of the subject's API server is valid for all names that replicas are told. */
+/** The certificate of the subject's API server is valid for all announced names. */
 export function certificateNames(subject: string, { extraSans, internalAddress, snapshot }: View): string | undefined {
   const report = snapshot.get(subject);
   if (report === undefined) return `${subject} not reporting yet`;

@@ -1,7 +1,7 @@
 import { saidOfChart } from "../../topology/workloads/charts.ts";
 import { reportsOf, type View } from "../view.ts";
 
-/** A chart is ready, or gone where replicas are no longer told of it. All that serve must say so: one may not have heard the news. */
+/** A chart is ready, or gone if it is no longer announced. All that serve must say so: one may not have heard the news. */
 export function chartReady(name: string, view: View): string | undefined {
   const reports = reportsOf(view.servers, view).filter(({ apiReady }) => apiReady);
   if (reports.length === 0) return "no replica reporting yet";

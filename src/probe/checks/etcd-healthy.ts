@@ -7,8 +7,8 @@ export function etcdHealthy(subject: string, view: View): string | undefined {
   const silent = members.filter((name) => !view.snapshot.has(name));
   if (silent.length > 0) return `${silent.join(", ")} not reporting`;
   const reports = reportsOf(members, view);
-  const sick = reports.filter((report) => !isWell(report, view)).map((report) => report.name);
-  if (sick.length > 0) return `${sick.join(", ")} not healthy`;
+  const unhealthy = reports.filter((report) => !isWell(report, view)).map((report) => report.name);
+  if (unhealthy.length > 0) return `${unhealthy.join(", ")} not healthy`;
   const unknown = seen(reports).filter((name) => !view.members.includes(name) && name !== subject);
   if (unknown.length > 0) return `etcd has unknown members: ${unknown.join(", ")}`;
   const learners = reports.flatMap((report) => report.learners).filter((name) => name !== subject);

@@ -1,10 +1,10 @@
 import type { View } from "../view.ts";
 
-/** The subject's API server was started with exactly the etcd nodes that the subject is told of. */
-export function etcdServers(subject: string, { etcdServers: told, snapshot }: View): string | undefined {
+/** The subject's API server was started with exactly the etcd nodes that are announced to it. */
+export function etcdServers(subject: string, { etcdServers: announced, snapshot }: View): string | undefined {
   const report = snapshot.get(subject);
   if (report === undefined) return `${subject} not reporting yet`;
-  const wanted = told.get(subject);
+  const wanted = announced.get(subject);
   const known = report.etcdServers ?? [];
   if (wanted === undefined || known.toSorted().join() === wanted.toSorted().join()) return undefined;
   return `the API server of ${subject} still runs with the etcd nodes ${known.join(", ") || "of before"}`;

@@ -2,7 +2,7 @@ import { palette } from "../palette.ts";
 import { wrap } from "../terminal/wrap.ts";
 
 /**
- * The section of docs/diagnostics.md about a code, for a terminal: paragraphs are laid out anew, examples stay as they are.
+ * The section of docs/diagnostics.md about a code, for a terminal: paragraphs are wrapped again, examples stay as they are.
  * undefined where the page has none.
  */
 export function renderCode(

@@ -25,7 +25,7 @@ export class FoldedProgress {
   readonly #resources = new ResourceTally();
   /** What is under way beside resources. */
   #work: Work | undefined;
-  /** What has passed and is not told yet. */
+  /** What has passed and is not shown yet. */
   #gates: { readonly check: Check; readonly subjects: string[]; seconds: number } | undefined;
   #margin = "";
   #lastLineAt = Number.POSITIVE_INFINITY;
@@ -60,7 +60,7 @@ export class FoldedProgress {
     return `${words.length > room ? `${words.slice(0, room - 1)}…` : words}${time}`;
   }
 
-  /** Ends what is under way, and answers with what has been counted and not told yet. */
+  /** Ends what is under way, and answers with what has been counted and not shown yet. */
   end(at: number): readonly string[] {
     this.#work = undefined;
     return [...this.#resourcesLine(at), ...this.#gatesLine()];
@@ -71,7 +71,7 @@ export class FoldedProgress {
       case "phase-started": {
         const lines = this.end(at);
         this.#work = { words: phasePhrase[event.phase], since: at };
-        // Within a step, it is told only if it takes long.
+        // Within a step, it is shown only if it takes long.
         return this.#options.live || this.#margin !== "" ? lines : [...lines, renderEvent(event, this.#options)];
       }
       case "resources-planned":

@@ -50,7 +50,7 @@ export class ResourceTally {
     return { words: `${place} ${doing[action]} ${address}${others}`, since };
   }
 
-  /** "✓ terraform apply: 4 created, 1 modified", and how long it took. Begins anew; undefined if there was no resource. */
+  /** "✓ terraform apply: 4 created, 1 modified", and how long it took. Resets the counts; undefined if there was no resource. */
   end(at: number, paint: Palette): { readonly text: string; readonly seconds: number } | undefined {
     if (this.#since === undefined) return undefined;
     const counts = (Object.keys(done) as Action[])

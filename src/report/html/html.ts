@@ -42,7 +42,7 @@ ${ranked.map(row)}</tbody>
 </table></div>
 `,
     ...ranked
-      .filter(({ plan }) => isTold(plan))
+      .filter(({ plan }) => hasSection(plan))
       .map(({ plan, section, id }) => html`<h2 id="${id}">${headingOf(plan)}</h2>\n${section}`),
   );
 }
@@ -50,14 +50,14 @@ ${ranked.map(row)}</tbody>
 const levels: readonly Risk["level"][] = ["danger", "caution", "good"];
 
 function row({ plan, verdict, id }: PlanPart & { readonly verdict: Risk; readonly id: string }): Markup {
-  const name = isTold(plan) ? html`<a href="#${id}">${plan.cluster}</a>` : html`${plan.cluster}`;
+  const name = hasSection(plan) ? html`<a href="#${id}">${plan.cluster}</a>` : html`${plan.cluster}`;
   const risk = plan.steps.length === 0 ? "" : verdict.text;
   return html`<tr><td>${name}</td><td>${planPhrase(plan)}</td><td class="${verdict.level}">${risk}</td></tr>
 `;
 }
 
 /** Whether there is more to say of a plan than that nothing changes. */
-function isTold({ steps, diagnostics }: Plan): boolean {
+function hasSection({ steps, diagnostics }: Plan): boolean {
   return steps.length + diagnostics.length > 0;
 }
 

@@ -12,7 +12,7 @@ import { stepDetails } from "./step-details.ts";
 
 /**
  * All of a plan but its headline: the verdict with every risk, diagnostics, how the cluster stands, its zones before and after,
- * and the steps to unfold. `cloud` is the one that was asked, as people are told of it.
+ * and the steps to unfold. `cloud` is the one that was asked, as the output names it.
  */
 export function planSection(plan: Plan, cloud?: string): Markup {
   const { steps, diagnostics, digest } = plan;

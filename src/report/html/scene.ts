@@ -4,8 +4,8 @@ import { poolMarks } from "../pool-mark.ts";
 import type { Sign } from "../sign.ts";
 import {
   endpointPhrase,
-  leftBehind,
   markReplaced,
+  orphanPhrases,
   type ReplicaMark,
   replicaRoles,
   zoneColumns,
@@ -46,10 +46,10 @@ function scene(
   );
   const pools = poolMarks(topology, other, side).map(({ name, sign, nodes }) => box(name, sign, [nodes]));
   const { idle } = endpointPicture(topology);
-  const absent = leftBehind(topology);
+  const absent = orphanPhrases(topology);
   const notes = [
     ...(idle ? [zoneNotes.idle] : []),
-    ...(absent.length === 0 ? [] : [`${zoneNotes.leftBehind} ${absent.join(", ")}`]),
+    ...(absent.length === 0 ? [] : [`${zoneNotes.orphans} ${absent.join(", ")}`]),
   ];
   return html`<figure><figcaption><span class="label">${label}</span>: endpoint → ${endpointPhrase(topology)}</figcaption>
 <div class="zones">${zones}</div>${pools}

@@ -57,7 +57,7 @@ const events = z.discriminatedUnion("event", [
   z.object({ event: z.literal("resource-finished"), ...resource, elapsedSeconds: seconds }),
   z
     .object({ event: z.literal("gate-waiting"), ...gate, reason: z.string().describe("What is missing still.") })
-    .describe("Comes again and again while the run waits."),
+    .describe("Repeats while the run waits."),
   z.object({ event: z.literal("gate-passed"), ...gate }),
   z.object({ event: z.literal("step-finished"), id: z.int().min(1), seconds }),
   z
@@ -102,8 +102,8 @@ export function runStarted(run: {
 
 /** An event in its public form, as one line with its end. */
 export function renderRunEvent(event: RunEvent | ApplyEvent, at: Date): string {
-  const told: RunEvent = event;
-  return `${JSON.stringify({ time: at.toISOString(), ...told })}\n`;
+  const documented: RunEvent = event;
+  return `${JSON.stringify({ time: at.toISOString(), ...documented })}\n`;
 }
 
 /** The JSON Schema (2020-12) of each line. */

@@ -89,7 +89,7 @@ const cluster = z
         }),
       )
       .describe("What Quorate keeps in the cluster beside the control plane."),
-    leftBehind: z
+    orphans: z
       .array(z.string())
       .describe("What an interrupted change has left: etcd members, disks and addresses without an instance."),
     lock: lock.nullable().describe("null if nobody holds it."),

@@ -6,8 +6,8 @@ import type { Topology } from "../../topology/topology.ts";
 import { poolMarks } from "../pool-mark.ts";
 import type { Sign } from "../sign.ts";
 import {
-  leftBehind,
   markReplaced,
+  orphanPhrases,
   type ReplicaMark,
   replicaRoles,
   type ZoneColumn,
@@ -30,7 +30,7 @@ const CLASSES = [
   "  class before,after side",
 ];
 
-/** What the colours mean, in the order in which they are told. */
+/** What the colours mean, in the order in which the legend lists them. */
 const LEGEND = { created: "🟩 new", changed: "🟨 changed", destroyed: "🟥 removed" };
 
 /**
@@ -114,7 +114,7 @@ function side(
   const zones = columns
     .filter((column) => column.replicas.length > 0)
     .map(({ zone, replicas }, at) => ({ id: `${id}_zone_${at}`, zone, replicas }));
-  const absent = leftBehind(topology);
+  const absent = orphanPhrases(topology);
   const roles = tellingRoles(columns.flatMap(({ replicas }) => replicas));
   return [
     open,

@@ -6,18 +6,18 @@ import type { Stake } from "./kind.ts";
 
 /** Whoever can change metadata may have written it. */
 const word = z.string().regex(/^[\w.:/~-]+$/);
-const told = z
+const optionsSchema = z
   .object({
     issuers: z.array(z.looseObject({ name: word, url: word })).default([]),
     auditRules: z.unknown().optional(),
     auditWebhook: z.looseObject({ url: word }).optional(),
   })
   .catch({ issuers: [] });
-type Options = z.output<typeof told>;
+type Options = z.output<typeof optionsSchema>;
 
 /** Changes of who may log in, and of what is recorded, on any replica: after an interrupted plan they differ. */
 export function changedOptions(from: Topology | null, to: Topology): readonly Stake[] {
-  const read = (text: string | undefined) => told.parse(decodeJson(text) ?? {});
+  const read = (text: string | undefined) => optionsSchema.parse(decodeJson(text) ?? {});
   const is = read(to.replicas[0]?.apiServer);
   const had = from?.replicas.length ? from.replicas.map(({ apiServer }) => apiServer) : [undefined];
   const stakes = (kind: Stake["kind"], texts: (was: Options, is: Options) => string[]) =>

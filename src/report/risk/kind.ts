@@ -41,7 +41,7 @@ export const riskKinds = {
   access: { level: "caution", does: ["lets more clients in", "let more clients in"] },
   address: { level: "danger", does: ["takes an address of its API away", "take an address of their API away"] },
   addOn: { level: "danger", does: ["loses an add-on", "lose an add-on"] },
-  volumes: { level: "danger", does: ["may part pods from their volumes", "may part pods from their volumes"] },
+  volumes: { level: "danger", does: ["may leave pods without their volumes", "may leave pods without their volumes"] },
   account: { level: "caution", does: ["gives nodes a service account", "give nodes a service account"] },
   nodes: { level: "caution", does: ["deletes nodes", "delete nodes"] },
   chart: { level: "caution", does: ["runs a chart as cluster-admin", "run a chart as cluster-admin"] },

@@ -9,7 +9,7 @@ import { addOnNames, isAddOnReady, waitsForGrant } from "../../topology/workload
 import { chartStates } from "../../topology/workloads/charts.ts";
 import { groupsOf, readyNodes, sizeOf } from "../../topology/workloads/pools.ts";
 import type { ClusterStatus, LockStatus, ReplicaStatus } from "../json/status-document.ts";
-import { leftBehind } from "../zone-column.ts";
+import { orphanPhrases } from "../zone-column.ts";
 import { conditionPhrase } from "./condition-phrase.ts";
 
 /** A cluster, as its file names it. */
@@ -67,7 +67,7 @@ export function clusterStatus(subject: Subject, { topology, health, reports, end
       })),
       ...chartStates(replicas, [...reports.values()]).map((state) => ({ ...state, name: `chart/${state.name}` })),
     ],
-    leftBehind: [...leftBehind(topology)],
+    orphans: [...orphanPhrases(topology)],
     lock,
   });
 }
@@ -100,7 +100,7 @@ function complete(
     etcdNodes: [],
     pools: [],
     addOns: [],
-    leftBehind: [],
+    orphans: [],
     lock: null,
     problem: null,
     ...known,

@@ -35,7 +35,8 @@ const rules: readonly ((status: ClusterStatus, now: number) => NextStep | undefi
   solveProblem,
   waitForRun,
   restoreQuorum,
-  makeRoom,
+  growDisk,
+  shrinkDatabase,
   finishChange,
   mendReplica,
   renewCertificates,
@@ -69,10 +70,8 @@ function restoreQuorum({ condition, replicas, etcdNodes, project }: ClusterStatu
   };
 }
 
-function makeRoom(status: ClusterStatus): NextStep | undefined {
-  const full = instancesOf(status).filter(
-    ({ alarms, diskPercent }) => alarms.includes("NOSPACE") || (diskPercent ?? 0) >= almostFull,
-  );
+function growDisk(status: ClusterStatus): NextStep | undefined {
+  const full = instancesOf(status).filter(({ diskPercent }) => (diskPercent ?? 0) >= almostFull);
   if (full.length === 0) return undefined;
   return {
     says: `etcd has little room left on ${namesOf(full)}. Raise spec.etcd.disk.sizeGb in the file, then apply it:`,
@@ -80,19 +79,28 @@ function makeRoom(status: ClusterStatus): NextStep | undefined {
   };
 }
 
-function finishChange({ file, lock, leftBehind }: ClusterStatus): NextStep | undefined {
+function shrinkDatabase(status: ClusterStatus): NextStep | undefined {
+  const full = instancesOf(status).filter(({ alarms }) => alarms.includes("NOSPACE"));
+  if (full.length === 0) return undefined;
+  return {
+    says: `etcd's database has reached its quota on ${namesOf(full)}. A larger disk does not help. To see what does:`,
+    commands: ["quorate explain Q081"],
+  };
+}
+
+function finishChange({ file, lock, orphans }: ClusterStatus): NextStep | undefined {
   if (lock !== null)
     return { says: `A run was interrupted (${lock.operation}). To finish it, run its command again.`, commands: [] };
-  if (leftBehind.length === 0) return undefined;
+  if (orphans.length === 0) return undefined;
   return { says: "A change was interrupted. To finish it:", commands: [fileCommand("apply", file)] };
 }
 
 function mendReplica(status: ClusterStatus): NextStep | undefined {
-  const sick = instancesOf(status).find(({ health }) => health !== "healthy");
-  if (sick === undefined) return undefined;
+  const unhealthy = instancesOf(status).find(({ health }) => health !== "healthy");
+  if (unhealthy === undefined) return undefined;
   return {
-    says: `See what ${sick.name} says on its console. If it stays unhealthy, replace it:`,
-    commands: [consoleCommand(sick, status), fileCommand("replace", status.file, sick.name)],
+    says: `See what ${unhealthy.name} says on its console. If it stays unhealthy, replace it:`,
+    commands: [consoleCommand(unhealthy, status), fileCommand("replace", status.file, unhealthy.name)],
   };
 }
 

@@ -13,7 +13,7 @@ export interface ClusterFacts {
   readonly internalAddress?: string | undefined;
   readonly project: string;
   readonly region: string;
-  /** Which cloud, as people are told of it. */
+  /** Which cloud, as the output names it. */
   readonly cloud: string;
   /** The command that one would run next. */
   readonly next: string;

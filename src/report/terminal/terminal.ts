@@ -28,7 +28,7 @@ export interface PlanOptions extends TerminalOptions {
   readonly sources?: ReadonlyMap<string, string>;
   /** The gates and the resource changes of each step, too. */
   readonly details?: boolean;
-  /** Which cloud was asked, as people are told of it. A plan from files alone has asked none. */
+  /** Which cloud was asked, as the output names it. A plan from files alone has asked none. */
   readonly cloud?: string;
 }
 

@@ -6,7 +6,7 @@ import { type Palette, paintSign, palette } from "../palette.ts";
 import { poolMarks } from "../pool-mark.ts";
 import {
   endpointPhrase,
-  leftBehind,
+  orphanPhrases,
   type ReplicaMark,
   type ZoneColumn,
   zoneColumns,
@@ -74,7 +74,7 @@ export function renderTransition(from: Topology | null, to: Topology | null, opt
 }
 
 function sceneLines(topology: Topology, columns: readonly ZoneColumn[], width: number, paint: Palette) {
-  const absent = leftBehind(topology);
+  const absent = orphanPhrases(topology);
   const { idle } = endpointPicture(topology);
   return [
     `${INDENT}${INDENT}endpoint → ${printable(endpointPhrase(topology))}`,
@@ -82,7 +82,7 @@ function sceneLines(topology: Topology, columns: readonly ZoneColumn[], width: n
     ...boxLines(columns, width, paint),
     ...(absent.length === 0
       ? []
-      : [`${INDENT}${INDENT}${paint.yellow(zoneNotes.leftBehind)} ${printable(absent.join(", "))}`]),
+      : [`${INDENT}${INDENT}${paint.yellow(zoneNotes.orphans)} ${printable(absent.join(", "))}`]),
   ];
 }
 

@@ -17,7 +17,7 @@ export function wrap(text: string, width: number): readonly string[] {
 
 /** The lines of a box are laid out already. */
 const boxed = /^[╷│╵]/;
-/** So is what moves the cursor to paint a line anew. */
+/** So is what moves the cursor to redraw a line. */
 const painted = /\r|\p{Cc}\[\d*[A-K]/u;
 
 /** Breaks each line of a text that is wider than the terminal, and indents what follows as its beginning. */

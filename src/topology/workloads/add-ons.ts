@@ -17,7 +17,7 @@ export function addOnNames(instance: Pick<Instance, "addOns">): readonly string[
   return sorted(Object.keys(addOnsOf(instance)));
 }
 
-/** What becomes of each add-on, as people say it, where an instance is told other manifests. */
+/** What becomes of each add-on, as people say it, if an instance gets other manifests. */
 export function addOnChanges(before: Instance, after: Instance) {
   const [was, is] = [addOnsOf(before), addOnsOf(after)];
   return sorted([...Object.keys(was), ...Object.keys(is)])
@@ -27,7 +27,7 @@ export function addOnChanges(before: Instance, after: Instance) {
 
 /**
  * Whether the cluster has an add-on as it should, by what replicas report: one that has seen it is enough. null where nobody can say,
- * because an earlier release has started what runs there.
+ * because its agent is from an earlier release.
  */
 export function isAddOnReady(name: string, reports: readonly StatusReport[]): boolean | null {
   const known = reports.flatMap(({ addOns }) => (addOns === undefined ? [] : [addOns]));
@@ -49,7 +49,7 @@ export function makesBalancers({ replicas }: Topology): boolean {
   return replicas.flatMap(addOnNames).includes(balancerController);
 }
 
-/** The replica, told of one more add-on. It is applied first: no other one that fails holds it up. */
+/** The replica with one more add-on. It is applied first: no other one that fails holds it up. */
 export function withAddOn(replica: Instance, name: string, manifests: unknown): Instance {
   return { ...replica, addOns: JSON.stringify({ [name]: manifests, ...addOnsOf(replica) }, null, 1) };
 }

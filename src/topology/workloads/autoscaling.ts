@@ -46,10 +46,10 @@ export function scalingWhatExists(target: Topology, current: Topology | null): T
   const pools = wanted.every(({ name }) => there.some((pool) => pool.name === name)) ? wanted : there;
   const groups = there.flatMap(({ name, nodes }) => Object.keys(nodes).map((zone) => groupName(name, zone)));
   const args = groupArguments(target.settings, pools, (group) => groups.includes(group) && !draining.includes(group));
-  return { ...target, replicas: target.replicas.map((replica) => told(replica, args)) };
+  return { ...target, replicas: target.replicas.map((replica) => withArguments(replica, args)) };
 }
 
-function told(replica: Instance, args: readonly string[]): Instance {
+function withArguments(replica: Instance, args: readonly string[]): Instance {
   const { addOns } = replica;
   // The first test spares all other clusters the parsing, at each step of each plan.
   if (!addOns?.includes(autoscaler) || !addOnNames(replica).includes(autoscaler)) return replica;

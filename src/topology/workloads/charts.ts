@@ -5,19 +5,19 @@ import type { StatusReport } from "../status-report.ts";
 import type { Instance, Topology } from "../topology.ts";
 
 const chart = z.looseObject({ chart: z.string(), version: z.string(), digest: z.string(), namespace: z.string() });
-const told = z.record(z.string(), chart);
+const chartsByName = z.record(z.string(), chart);
 type Chart = z.output<typeof chart>;
 
 /** The charts that an instance keeps in the cluster, by name. None where its metadata cannot be read. */
 export function chartsOf({ charts }: Pick<Instance, "charts">): ReadonlyMap<string, Chart> {
   try {
-    return new Map(charts === undefined ? [] : Object.entries(told.parse(JSON.parse(charts))));
+    return new Map(charts === undefined ? [] : Object.entries(chartsByName.parse(JSON.parse(charts))));
   } catch {
     return new Map();
   }
 }
 
-/** The charts that any of these instances is told of. */
+/** The charts that are announced to any of these instances. */
 export function chartNames(instances: readonly Pick<Instance, "charts">[]): readonly string[] {
   return sorted(instances.flatMap((each) => [...chartsOf(each).keys()]));
 }
@@ -58,7 +58,7 @@ export function saidOfChart({ charts }: StatusReport, name: string): string | nu
   return charts && Object.hasOwn(charts, name) ? charts[name] : undefined;
 }
 
-/** How the charts stand that replicas are told of, or have not removed yet. `ready` is null where none of them says. */
+/** How the charts stand that are announced, or that replicas have not removed yet. `ready` is null where none of them says. */
 export function chartStates(replicas: readonly Instance[], reports: readonly StatusReport[]) {
   const reported = reports.flatMap(({ charts }) => Object.keys(charts ?? {}));
   return sorted([...chartNames(replicas), ...reported]).map((name) => {

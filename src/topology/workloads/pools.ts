@@ -139,7 +139,7 @@ export function readyNodes(groups: readonly string[], reports: readonly StatusRe
 /** What the replicas keep in the cluster so that nodes can join. */
 export const admission = "workers";
 
-/** Whether nodes of pools may join: some replica has been told so, or there are pools, or what they need. */
+/** Whether nodes of pools may join: some replica's metadata says so, or there are pools, or what they need. */
 export function admitsWorkers({ replicas, pools }: Pick<Topology, "replicas" | "pools">): boolean {
   return pools !== undefined || replicas.some((replica) => addOnNames(replica).includes(admission));
 }

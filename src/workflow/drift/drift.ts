@@ -15,7 +15,7 @@ export interface Drift {
   readonly lasting: readonly string[];
 }
 
-/** In UTF-16 code units; longer texts are told by their hash. */
+/** In UTF-16 code units; longer texts are shown as their hash. */
 const longText = 1024;
 const announced = `metadata.${metadataKey.members}`;
 const foreign = "(not shown)";

@@ -5,8 +5,8 @@ import type { Topology } from "../../topology/topology.ts";
 import { reviewedChanges } from "../reviewed-changes.ts";
 
 /**
- * What in Terraform's plan of a topology that is there would change it. Two things may: replicas that a torn step has told
- * different lists are told the same one, and what `known` does not have is found and imported. So may `drift`, where
+ * What in Terraform's plan of a topology that is there would change it. Two things may: replicas that a torn step has left with
+ * different lists get the same one, and what `known` does not have is found and imported. So may `drift`, where
  * setting it back was accepted.
  */
 export function unchanged(

@@ -5,7 +5,7 @@ import type { Topology } from "../../topology/topology.ts";
 import { RunError } from "../run-error.ts";
 
 /**
- * Throws a RunError where nothing that Quorate knows holds the endpoint's IP, and GCE says that it is in use all the same:
+ * Throws a RunError where nothing that Quorate knows holds the endpoint's IP, but GCE says that it is in use:
  * clients may be served by that, and a step that takes the IP would have to take it from them.
  */
 export function refuseStrangeHolder(topology: Topology, refreshed: readonly Resource[]): void {

@@ -18,7 +18,6 @@ test.each([
   ["a change was interrupted", statusOf(orphaned), "quorate apply clusters/prod.yaml"],
   ["no replica reports", statusOf(three, silent), "'--filter=name=(prod-b prod-c prod-d)'"],
   ["one does not report", statusOf(three, { "prod-c": null }), "quorate replace clusters/prod.yaml prod-c"],
-  ["etcd has no space", statusOf(three, { "prod-c": { alarms: ["NOSPACE"] } }), "quorate apply clusters/prod.yaml"],
   ["a disk is almost full", statusOf(three, { "prod-c": { diskPercent: 80 } }), "quorate apply clusters/prod.yaml"],
   [
     "certificates are not renewed",
@@ -27,6 +26,12 @@ test.each([
   ],
 ])("the next step where %s", (_, status, command) => {
   expect(nextStep(status, now).commands.join("\n")).toContain(command);
+});
+
+test("a larger disk is no advice for a database that has reached its quota", () => {
+  const { says, commands } = nextStep(statusOf(three, { "prod-c": { alarms: ["NOSPACE"], diskPercent: 20 } }), now);
+  expect(says).toContain("etcd's database has reached its quota on prod-c");
+  expect(commands).toEqual(["quorate explain Q081"]);
 });
 
 test("a run that was killed keeps its lock, and nobody waits for it", () => {

@@ -96,7 +96,7 @@ def read_announced():
 
 
 def read_add_ons():
-    """The manifests that this replica is told of now, by add-on. OSError, ValueError."""
+    """The manifests in this replica's metadata now, by add-on. OSError, ValueError."""
     return json.loads(_optional("instance/attributes/quorate-addons") or "{}")
 
 

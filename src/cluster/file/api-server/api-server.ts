@@ -24,17 +24,17 @@ const schema = z
 type Options = z.output<typeof schema>;
 
 /**
- * The options as replicas are told of them; undefined where there are none. Another text restarts API servers, so it leaves out
+ * The options as they are announced to replicas; undefined where there are none. Another text restarts API servers, so it leaves out
  * what is empty, and does not depend on the order of keys.
  */
 export function apiServerText(options: Draft<Options> = {}): string | undefined {
-  const told = {
+  const announced = {
     issuers: options.authentication?.issuers?.map((each) => ({ ...each, requiredClaims: byKey(each?.requiredClaims) })),
     auditRules: options.audit?.rules,
     auditWebhook: options.audit?.webhook,
     extraArgs: byKey(options.extraArgs),
   };
-  const parts = Object.entries(told).filter(([, part = {}]) => Object.keys(part).length > 0);
+  const parts = Object.entries(announced).filter(([, part = {}]) => Object.keys(part).length > 0);
   return parts.length === 0 ? undefined : asciiJson(Object.fromEntries(parts));
 }
 

@@ -1,7 +1,7 @@
 /** What would not arrive as it is: Terraform and cdktf read templates, and Terraform normalises Unicode. */
 const fragile = /[$%#&](?=\{)|[^ -~]/g;
 
-/** Charts as replicas are told of them: JSON in ASCII, by their names, in the order of the file. */
+/** Charts as they are announced to replicas: JSON in ASCII, by their names, in the order of the file. */
 export function chartsText(charts: readonly { readonly name?: string | undefined }[]): string {
   return asciiJson(Object.fromEntries(charts.map(({ name, ...chart }) => [name, chart])));
 }

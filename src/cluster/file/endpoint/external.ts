@@ -23,7 +23,7 @@ const schema = z.strictObject({
     .meta({
       title: "Internal address",
       description:
-        "Whether there is a second address, of the cluster's subnetwork, for nodes and clients in your network. The load balancer is then there always.",
+        "Whether there is a second address, of the cluster's subnetwork, for nodes and clients in your network. The cluster then always has a load balancer.",
     })
     .default(false),
   ...access.fields,

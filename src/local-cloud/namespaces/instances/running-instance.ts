@@ -28,7 +28,7 @@ export class RunningInstance {
   /** Whatever is still said then is of this machine, not of the instance. */
   #cutting = false;
 
-  /** Boots it. `say` gets each line of its serial console; `ended` is told when its last process is gone. */
+  /** Boots it. `say` gets each line of its serial console; `ended` is called when its last process is gone. */
   constructor(machine: Machine, parts: InstanceParts, say: (line: string) => void, ended: () => void) {
     this.#shutdownMs = parts.kind.shutdownMs;
     mkdirSync(parts.bootDisk, { recursive: true });

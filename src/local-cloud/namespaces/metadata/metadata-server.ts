@@ -20,7 +20,7 @@ export class MetadataServer {
   #waiting: (() => void)[] = [];
   #closed = false;
 
-  /** `reported` is told when the instance has written a guest attribute. */
+  /** `reported` is called when the instance has written a guest attribute. */
   constructor(host: DriverHost, id: string, reported: () => void) {
     this.#host = host;
     this.#id = id;

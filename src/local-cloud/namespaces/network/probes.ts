@@ -22,7 +22,7 @@ export interface ProbeParts {
   readonly clock: Clock;
   /** The folder `lab`. */
   readonly lab: string;
-  /** Is told the ID of an instance that its managed group has to make again. */
+  /** Called with the ID of an instance that its managed group has to recreate. */
   readonly repair: (instance: string) => void;
 }
 
@@ -37,7 +37,7 @@ export class Probes {
   #watched: readonly Watched[] = [];
   readonly #failures = new Map<string, Failures>();
 
-  /** `changed` is told when a backend has become healthy or unhealthy. */
+  /** `changed` is called when a backend has become healthy or unhealthy. */
   constructor(parts: ProbeParts, changed: () => void) {
     this.#parts = parts;
     this.#changed = changed;

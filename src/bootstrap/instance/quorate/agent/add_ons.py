@@ -119,14 +119,14 @@ def _silent_nodes(api: tls.Client):
     return sum(each["type"] == "Ready" and each["status"] == "Unknown" for each in conditions)
 
 
-def _runs(workload: Manifest, dead: int):
-    """Whether all pods of a DaemonSet or a Deployment are of its newest version, and ready; but for those on dead Nodes."""
+def _runs(workload: Manifest, down: int):
+    """Whether all pods of a DaemonSet or a Deployment are of its newest version, and ready; but for those on Nodes that are down."""
     status = workload.get("status", {})
     if status.get("observedGeneration") != workload["metadata"]["generation"]:
         return False
     if workload["kind"] == "DaemonSet":
         desired = status.get("desiredNumberScheduled", 0)
-        count = max(min(1, desired), desired - dead)
+        count = max(min(1, desired), desired - down)
         return count <= min(status.get("updatedNumberScheduled", 0), status.get("numberReady", 0))
     count = workload["spec"]["replicas"]
     return count == status.get("updatedReplicas", 0) == status.get("readyReplicas", 0) == status.get("replicas", 0)

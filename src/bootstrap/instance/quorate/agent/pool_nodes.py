@@ -25,7 +25,7 @@ _COUNT_EVERY = 15
 _GONE_FOR = 60
 # How long one node may take before others have their turn; it has more of them.
 _TURN = 45
-# Pods that should have ended so long ago are on a node that is dead.
+# Pods that should have ended so long ago are on a node that is down.
 _DEAD_AFTER = 60
 # As many as are reported.
 _MOST_PODS = 5

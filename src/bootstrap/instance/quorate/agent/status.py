@@ -36,7 +36,7 @@ def report(
     The report as plain data. `view`: what this replica's etcd says, see `look`. `unreachable`: voters that do not answer.
     `certificate_days`: until the first certificate ends. `disk_percent`: how full the data disk is. None: not known.
     `extra_sans`: names that the cluster's file adds, and for which the API server answers. `etcd_servers`: hosts of the etcd nodes
-    that it was started with. `add_ons`: those that are in the cluster as it is told, and ready. `nodes`: how many nodes of each group
+    that it was started with. `add_ons`: those that are in the cluster as announced, and ready. `nodes`: how many nodes of each group
     are ready; None: not known. `draining`: of each group of nodes that this replica drains, how many nodes still have pods, and which
     pods do not go. `granted`: the add-ons that Google accepts. `balancers`: Services that a deletion waits for. `api_server`: the mark
     of the options that it runs with.

@@ -72,7 +72,7 @@ class Balancer:
         try:
             self.others = find(self._settings, members)
         except OSError:
-            # Whom DNS does not find for a moment is there all the same.
+            # A host that DNS does not find for a moment still exists.
             return
         self._members, self._looked = members, time.monotonic()
 
@@ -99,7 +99,7 @@ def _reload(service: str):
 def _rules(settings: Settings, closed: bool):
     """
     Clients of the address go to HAProxy. Any HAProxy finds the API server behind a port of its own, by which its connections
-    are told from others; while the replica is closed, nobody is there.
+    are distinguished from others; while the replica is closed, nobody is there.
     """
     to_api = f"ip daddr {settings.ip} tcp dport {INTAKE} dnat to {settings.ip}:{settings.port}"
     intake = "" if closed else f"    {to_api}\n"

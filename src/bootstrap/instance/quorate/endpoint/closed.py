@@ -1,4 +1,4 @@
-"""Replicas that are told to refuse connections from load balancers that nobody else commands."""
+"""Replicas that must refuse connections from a load balancer, because Quorate does not control that."""
 
 from urllib.error import HTTPError
 

@@ -1,6 +1,6 @@
 """
 The endpoint `external`: an address of the world, on an instance or on a passthrough load balancer. Its packets go to
-that address; those of a load balancer that rewrites them come from outside all the same, as do health checks, which
+that address; those of a load balancer that rewrites them come from outside anyway, as do health checks, which
 only backends get.
 """
 

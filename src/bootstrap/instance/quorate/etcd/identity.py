@@ -58,7 +58,7 @@ def claim_boot_disk(settings: Settings):
 def is_etcd_settled():
     """
     Whether etcd is there to stay. While the first replica begins a cluster, it is restarted once, and nobody may rely on it before.
-    Of a member, the manifest says nothing about that: `kubeadm upgrade` writes it anew.
+    Of a member, the manifest says nothing about that: `kubeadm upgrade` rewrites it.
     """
     return (_read(_ON_BOOT_DISK) or {}).get("phase") == "member" or manifest.is_settled()
 

@@ -24,7 +24,7 @@ def is_current(settings: Settings):
 
 
 def issue(kubeadm: Kubeadm, settings: Settings):
-    """Issues it anew unless it is current. ProgramFailed, OSError."""
+    """Issues it again unless it is current. ProgramFailed, OSError."""
     if is_current(settings):
         return
     say("issuing the API server's certificate")

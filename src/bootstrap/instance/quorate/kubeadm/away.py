@@ -38,7 +38,7 @@ def prepare(settings: Settings, wait: Wait):
         if any(_says(node, lambda etcd: bool(etcd.members())) for node in _nodes(settings)):
             return
         if current_settings().etcd_servers != settings.etcd_servers:
-            raise ProgramFailed("this replica is told of other etcd nodes by now")
+            raise ProgramFailed("the list of etcd nodes has changed meanwhile")
         # It may be of a CA that is gone.
         _remove(f"{PKI}/{_CERTIFICATE}.crt")
         wait.because("no etcd node accepts this replica yet")
@@ -76,7 +76,7 @@ def follow(settings: Settings):
 
 
 def issue_certificate(settings: Settings):
-    """Issues the API server's certificate for etcd where it has none, or one that is near its end. The server reads it anew by itself."""
+    """Issues the API server's certificate for etcd where it has none, or one that is near its end. The server reloads it by itself."""
     if not expires_within(read_file(f"{PKI}/{_CERTIFICATE}.crt") or "", _MARGIN_DAYS):
         return
     for end in ("crt", "key"):

@@ -11,7 +11,7 @@ from quorate.program import ProgramFailed, output, read_existing, read_file, run
 from quorate.tls import PKI, end_of, expires_within
 
 MARGIN_DAYS = 90
-# Every other program reads its certificates anew by itself; these two hold them in their kubeconfigs.
+# Every other program reloads its certificates by itself; these two hold them in their kubeconfigs.
 _RESTARTED = ("kube-controller-manager", "kube-scheduler")
 
 

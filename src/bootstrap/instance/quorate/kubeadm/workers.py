@@ -38,7 +38,7 @@ class Workers:
         text = read_existing(_AUTHENTICATION)
         changed = authentication(text, self._settings if wanted else None)
         if changed != text:
-            # API servers read it anew by themselves.
+            # API servers reload it by themselves.
             write_file(_AUTHENTICATION, changed)
         # Without pools, the secret goes, too.
         self._offered = self._offered and wanted

@@ -54,10 +54,10 @@ class ServingLoop(Loop):
         self._balancers: list[str] | None = None
         self._pool_nodes = PoolNodes(settings, lease, ADMIN)
         self._kubelets = KubeletCertificates(settings)
-        # Of which add-ons it is known that they are there, and what the replica was told then.
+        # The add-ons that are known to be there, and what was announced then.
         self._there: tuple[Iterable[str], str | None] = ((), None)
         self._releases = Charts(lease, Helm(ADMIN))
-        # How the charts stand, by what the replica was told then.
+        # How the charts stand, by what was announced then.
         self._released: dict[str | None, dict[str, str | None] | None] = {}
 
     def _look(self):
@@ -81,29 +81,29 @@ class ServingLoop(Loop):
         return (self._try("names", lambda: api_certificate.names_served(self._settings)) if ready else None) or ()
 
     def _keep_add_ons(self, ready: bool):
-        """Those that are in the cluster as this replica is told, and ready, as far as is known. Nothing waits for kubectl."""
-        told = self._add_ons
-        if ready and told is not None:
-            self._in_background("keeping add-ons", lambda: self._keep(told))
+        """Those that are in the cluster as announced, and ready, as far as is known. Nothing waits for kubectl."""
+        announced = self._add_ons
+        if ready and announced is not None:
+            self._in_background("keeping add-ons", lambda: self._keep(announced))
         if ready and backends.CONTROLLER in (self._granted or ()):
             self._in_background("backends", lambda: backends.refresh(tls.api_client(ADMIN), self._lease), _BACKENDS_EVERY)
         names, known = self._there
-        return names if known == told else ()
+        return names if known == announced else ()
 
-    def _keep(self, told: str):
-        self._try("workers", lambda: self._workers.follow(json.loads(told or "{}")))
-        names = self._try("add-ons", lambda: self._keep_allowed(tls.api_client(ADMIN), told))
-        self._there = (names or (), told)
+    def _keep(self, announced: str):
+        self._try("workers", lambda: self._workers.follow(json.loads(announced or "{}")))
+        names = self._try("add-ons", lambda: self._keep_allowed(tls.api_client(ADMIN), announced))
+        self._there = (names or (), announced)
 
-    def _keep_allowed(self, api: tls.Client, told: str):
-        allowed, granted = self._grants.allowed(api, told)
+    def _keep_allowed(self, api: tls.Client, announced: str):
+        allowed, granted = self._grants.allowed(api, announced)
         if granted != self._granted:
             # What was ready while it was off has yet to start.
             self._there, self._granted = ((), None), granted
         return self._kept.keep(api, allowed)
 
     def _balancers_left(self, ready: bool):
-        """Services that still have load balancers, where this replica is told to delete them; else None. Nothing waits for that."""
+        """Services that still have load balancers, if this replica must delete them; else None. Nothing waits for that."""
         if ready and balancers.ADD_ON in json.loads(self._add_ons or "{}"):
             self._in_background("deleting load balancers", self._delete_balancers)
         else:
@@ -115,13 +115,13 @@ class ServingLoop(Loop):
 
     def _keep_charts(self, ready: bool):
         """Why each chart is not ready; None as a whole while that is not known. Nothing waits for Helm."""
-        told = self._charts
-        if ready and told is not None:
-            self._in_background("keeping charts", lambda: self._release(told), _CHARTS_EVERY)
-        return self._released.get(told) if ready else None
+        announced = self._charts
+        if ready and announced is not None:
+            self._in_background("keeping charts", lambda: self._release(announced), _CHARTS_EVERY)
+        return self._released.get(announced) if ready else None
 
-    def _release(self, told: str):
-        self._released = {told: self._try("charts", lambda: self._releases.keep(tls.api_client(ADMIN), told))}
+    def _release(self, announced: str):
+        self._released = {announced: self._try("charts", lambda: self._releases.keep(tls.api_client(ADMIN), announced))}
 
     def _ready_nodes(self, ready: bool):
         """How many nodes of each pool are ready; None where nobody may join, or this replica does not know."""
@@ -130,7 +130,7 @@ class ServingLoop(Loop):
         return self._try("nodes of pools", lambda: self._pool_nodes.ready(tls.api_client(ADMIN)))
 
     def _admits(self):
-        """Whether nodes may join, as far as this replica has been told."""
+        """Whether nodes may join, according to this replica's metadata."""
         return ADD_ON in json.loads(self._add_ons or "{}")
 
     def _drained_nodes(self, ready: bool):
