@@ -6,7 +6,7 @@ import { dirname, join } from "node:path";
 import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from "@jest/globals";
 import { eachTest } from "../kit/local-cloud/client.ts";
 import { python } from "../kit/python.ts";
-import { ManualClock } from "../local-cloud/manual-clock.ts";
+import { ManualClock } from "../kit/time/manual-clock.ts";
 
 /** What each of the cluster's secrets holds. */
 const secrets: Readonly<Record<string, readonly string[]>> = {

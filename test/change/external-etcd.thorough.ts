@@ -7,12 +7,12 @@ import { observeBegun } from "../../src/topology/observe-begun.ts";
 import { applied } from "../kit/cluster/applied.ts";
 import { settings } from "../kit/cluster/cluster-fixture.ts";
 import { apart } from "../kit/cluster/external-etcd-fixture.ts";
+import { accepting, ends, errorsOf, final, judgeAtRandom, judgeChanges } from "../kit/cluster/external-etcd-plans.ts";
 import { byAddress, tear } from "../kit/cluster/tear.ts";
 import { random } from "../kit/random.ts";
 import { seedOf } from "../kit/seed.ts";
 import { someCases } from "../proof/two-fleets/cases.ts";
 import { judge } from "../proof/two-fleets/judge.ts";
-import { accepting, ends, errorsOf, final, judgeAtRandom, judgeChanges } from "./external-etcd-plans.ts";
 
 const seed = seedOf(process.env["QUORATE_SEED"]);
 process.stdout.write(`QUORATE_SEED=${seed}\n`);

@@ -4,7 +4,7 @@ import { type Step, traits } from "../../src/plan/step.ts";
 import type { Instance, Topology } from "../../src/topology/topology.ts";
 import { endpointOf, withEndpoint } from "../kit/cluster/cluster-fixture.ts";
 
-/** Which safety rules of DESIGN a step breaks, judged from its two topologies alone; and what its kind does not say of it. */
+/** Which safety rules of docs/safety.md a step breaks, judged from its two topologies alone; and what its kind does not say of it. */
 export function brokenRules(step: Step): string[] {
   const { before, after, kind, endpoint, gates } = step;
   const outage = endpoint.interruption === "outage";

@@ -74,7 +74,7 @@ export const approveMutations: readonly Mutation[] = [
     file: "src/plan/reviewed.ts",
     find: "return next === left && ",
     replace: "return (rest.length === 0 || next === left) && ",
-    test: "test/change/reviewed.test.ts",
+    test: "test/plan/reviewed.test.ts",
     name: "neither whole nor in part",
   },
   {

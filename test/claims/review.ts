@@ -7,7 +7,7 @@ export const reviewMutations: readonly Mutation[] = [
     file: "src/plan/only-replaces.ts",
     find: "steps.some((step) => traits(step).reverts)",
     replace: "false",
-    test: "test/change/only-replaces.test.ts",
+    test: "test/plan/only-replaces.test.ts",
     name: "or sets drift back",
   },
   {

@@ -24,7 +24,7 @@ beforeEach(async () => {
 });
 afterEach(() => closeWorld(world));
 
-describe("README: from nothing to a first plan on a pull request (issue 6)", () => {
+describe("README: from nothing to a first plan on a pull request", () => {
   test("what it says, done literally, gives the comment in its picture", async () => {
     const last = cluster.match(/^ +zone: .*\n/gm)?.at(-1) ?? "";
     const opened = await world.openPullRequest({ by: "wren", files: { [path]: cluster.replace(last, last + added) } });

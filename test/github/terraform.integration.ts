@@ -28,7 +28,7 @@ async function verified(inputs: Readonly<Record<string, string>>) {
   return { ...ended, said: only(world, opened.number).body, ran: await readdir(directory) };
 }
 
-describe("a runner without Terraform (issue 6, point 11)", () => {
+describe("a runner without Terraform", () => {
   test("the release that the workflow wants is run only with the sum that the workflow gives", async () => {
     const wrong = await verified({ "terraform-version": "1.13.2", "terraform-sha256": "0".repeat(64) });
     expect(wrong).toMatchObject({ code: 1, outputs: { result: "refused" }, ran: [] });

@@ -4,8 +4,8 @@ import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test } from "@jest/globals";
 import { startLocalCloud } from "../../src/local-cloud/local-cloud.ts";
 import { Client, region, zoneB } from "../kit/local-cloud/client.ts";
+import { ManualClock } from "../kit/time/manual-clock.ts";
 import { createReplica, deleteReplica, nameForRemoval, prepareSecrets, reportOf } from "./control-plane.ts";
-import { ManualClock } from "./manual-clock.ts";
 
 let directory: string;
 let clock: ManualClock;

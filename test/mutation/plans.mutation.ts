@@ -1,6 +1,6 @@
 import { expect, test } from "@jest/globals";
 import { planChange } from "../../src/change/plan-change.ts";
-import { ends, judgeAtRandom, judgeChanges } from "../change/external-etcd-plans.ts";
+import { ends, judgeAtRandom, judgeChanges } from "../kit/cluster/external-etcd-plans.ts";
 import { random } from "../kit/random.ts";
 import { seedOf } from "../kit/seed.ts";
 import { families, sample } from "../proof/exhaustive/families.ts";

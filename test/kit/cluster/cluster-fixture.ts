@@ -3,6 +3,7 @@ import type { Stack } from "../../../src/plan/plan.ts";
 import { desiredTopology } from "../../../src/topology/desired.ts";
 import type { LoadBalanced } from "../../../src/topology/endpoint/load-balanced.ts";
 import type { Disk, Instance, Topology } from "../../../src/topology/topology.ts";
+import { kubernetesVersion, project, region } from "./cluster-text.ts";
 
 export type Mode = Extract<ClusterSpec["endpoint"], { kind: "external" }>["loadBalancer"];
 
@@ -14,9 +15,9 @@ export function specOf(
 ): ClusterSpec {
   return {
     name: "prod",
-    project: "acme-prod",
-    region: "europe-west1",
-    kubernetesVersion: "1.36.3",
+    project,
+    region,
+    kubernetesVersion,
     image: "debian-cloud/debian-12",
     deletionProtection: true,
     network: {

@@ -49,6 +49,7 @@ export interface Wanted {
 
 export const project = "acme-prod";
 export const region = "europe-west1";
+export const kubernetesVersion = "1.36.3";
 
 /** The text of a cluster file: replicas are named `<cluster>-<zone letter>`, with a number where a zone repeats. */
 export function clusterText(wanted: Wanted): string {
@@ -61,7 +62,7 @@ export function clusterText(wanted: Wanted): string {
     spec: {
       project,
       region,
-      kubernetesVersion: "1.36.3",
+      kubernetesVersion,
       image: wanted.image,
       deletionProtection,
       controlPlane: {

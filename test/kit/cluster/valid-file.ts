@@ -1,4 +1,5 @@
 import { parse, stringify } from "yaml";
+import { kubernetesVersion, project, region } from "./cluster-text.ts";
 
 /** A valid cluster file without warnings. Tests change one piece of it and know where that piece stands. */
 export const validFile = `apiVersion: quorate.dev/v1
@@ -6,9 +7,9 @@ kind: Cluster
 metadata:
   name: prod
 spec:
-  project: acme-prod
-  region: europe-west1
-  kubernetesVersion: 1.36.3
+  project: ${project}
+  region: ${region}
+  kubernetesVersion: ${kubernetesVersion}
   deletionProtection: true
   network:
     name: default

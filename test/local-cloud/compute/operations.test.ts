@@ -1,6 +1,6 @@
 import { expect, test } from "@jest/globals";
 import { eachTest, instanceBody, region, zoneB } from "../../kit/local-cloud/client.ts";
-import { ManualClock } from "../manual-clock.ts";
+import { ManualClock } from "../../kit/time/manual-clock.ts";
 
 let clock: ManualClock;
 const local = eachTest(() => {

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "@jest/globals";
 import { eachTest } from "../../kit/local-cloud/client.ts";
-import { ManualClock } from "../manual-clock.ts";
+import { ManualClock } from "../../kit/time/manual-clock.ts";
 
 const clock = new ManualClock();
 const local = eachTest(() => ({ clock }));

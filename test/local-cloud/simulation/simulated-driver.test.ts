@@ -1,5 +1,6 @@
 import { beforeEach, describe, expect, test } from "@jest/globals";
 import { eachTest, region, zoneB } from "../../kit/local-cloud/client.ts";
+import { ManualClock } from "../../kit/time/manual-clock.ts";
 import {
   consoleOf,
   createReplica,
@@ -9,7 +10,6 @@ import {
   prepareSecrets,
   reportOf,
 } from "../control-plane.ts";
-import { ManualClock } from "../manual-clock.ts";
 
 let clock: ManualClock;
 const local = eachTest(() => {

@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from "node:util";
 import { planChange } from "../../../src/change/plan-change.ts";
-import { errorsOf, final } from "../../change/external-etcd-plans.ts";
-import { brokenOnTheWay } from "../../change/external-etcd-rules.ts";
+import { errorsOf, final } from "../../kit/cluster/external-etcd-plans.ts";
+import { brokenOnTheWay } from "../../kit/cluster/external-etcd-rules.ts";
 import { type Case, seenIn } from "./cases.ts";
 import { hasSafeWay } from "./safe-way.ts";
 

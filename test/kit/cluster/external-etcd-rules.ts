@@ -1,7 +1,7 @@
-import { quorum } from "../../src/cluster/quorum.ts";
-import type { Step } from "../../src/plan/step.ts";
-import type { Instance, Topology } from "../../src/topology/topology.ts";
-import { endpointOf } from "../kit/cluster/cluster-fixture.ts";
+import { quorum } from "../../../src/cluster/quorum.ts";
+import type { Step } from "../../../src/plan/step.ts";
+import type { Instance, Topology } from "../../../src/topology/topology.ts";
+import { endpointOf } from "./cluster-fixture.ts";
 
 /** Which safety rules a plan breaks. Who is `sick` at its start is so until a step has restarted it, or made it anew. */
 export function brokenOnTheWay(steps: readonly Step[], sick: readonly string[] = []): string[] {

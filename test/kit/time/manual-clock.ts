@@ -1,4 +1,4 @@
-import type { Clock } from "../../src/local-cloud/clock.ts";
+import type { Clock } from "../../../src/local-cloud/clock.ts";
 
 /** A clock that stands still until a test moves it. Timers run in order, at their own time. */
 export class ManualClock implements Clock {

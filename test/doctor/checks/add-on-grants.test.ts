@@ -1,7 +1,7 @@
 import { expect, test } from "@jest/globals";
-import { grantedPermissions } from "../../src/cluster/grants.ts";
-import { addOnGrants, addOnRoles } from "../../src/doctor/checks/add-on-grants.ts";
-import { fine, subject as plain } from "./fine-answers.ts";
+import { grantedPermissions } from "../../../src/cluster/grants.ts";
+import { addOnGrants, addOnRoles } from "../../../src/doctor/checks/add-on-grants.ts";
+import { fine, subject as plain } from "../fine-answers.ts";
 
 const addons = { ...plain.spec.addons, cloudControllerManager: true, persistentDisk: true };
 const subject = { ...plain, spec: { ...plain.spec, addons } };

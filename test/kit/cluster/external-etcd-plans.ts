@@ -1,11 +1,11 @@
 import { isDeepStrictEqual } from "node:util";
-import { planChange } from "../../src/change/plan-change.ts";
-import type { Health } from "../../src/plan/health.ts";
-import type { Step } from "../../src/plan/step.ts";
-import { instanceNames } from "../../src/topology/fleet.ts";
-import type { Topology } from "../../src/topology/topology.ts";
-import { choices } from "../kit/cluster/cluster-fixture.ts";
-import { apart } from "../kit/cluster/external-etcd-fixture.ts";
+import { planChange } from "../../../src/change/plan-change.ts";
+import type { Health } from "../../../src/plan/health.ts";
+import type { Step } from "../../../src/plan/step.ts";
+import { instanceNames } from "../../../src/topology/fleet.ts";
+import type { Topology } from "../../../src/topology/topology.ts";
+import { choices } from "./cluster-fixture.ts";
+import { apart } from "./external-etcd-fixture.ts";
 import { brokenOnTheWay } from "./external-etcd-rules.ts";
 
 /** The short names of a cluster's etcd nodes and of its replicas. */

@@ -1,6 +1,6 @@
 import { expect, test } from "@jest/globals";
-import { Exercises, type Stage } from "../../src/rehearse/workloads/exercises.ts";
-import { parseShopView, type Shop } from "../../src/rehearse/workloads/shop.ts";
+import { Exercises, type Stage } from "../../../src/rehearse/workloads/exercises.ts";
+import { parseShopView, type Shop } from "../../../src/rehearse/workloads/shop.ts";
 
 /** A cluster that does at once what it is asked, but takes 50 seconds to notice a dead node, and 30 to get it back. */
 function staged(change: (stage: Stage) => Partial<Stage> = () => ({})) {

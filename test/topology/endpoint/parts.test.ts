@@ -1,11 +1,11 @@
 import { describe, expect, test } from "@jest/globals";
-import { synth } from "../../src/constructs/synth.ts";
-import { endpointPicture, endpointShape } from "../../src/topology/endpoint/endpoint.ts";
-import type { LoadBalanced } from "../../src/topology/endpoint/load-balanced.ts";
-import { locate } from "../../src/topology/resource-types.ts";
-import { applied } from "../kit/cluster/applied.ts";
-import { atRest, endpointOf, settings, withEndpoint } from "../kit/cluster/cluster-fixture.ts";
-import { behindOwn } from "../kit/cluster/self-closing-fixture.ts";
+import { synth } from "../../../src/constructs/synth.ts";
+import { endpointPicture, endpointShape } from "../../../src/topology/endpoint/endpoint.ts";
+import type { LoadBalanced } from "../../../src/topology/endpoint/load-balanced.ts";
+import { locate } from "../../../src/topology/resource-types.ts";
+import { applied } from "../../kit/cluster/applied.ts";
+import { atRest, endpointOf, settings, withEndpoint } from "../../kit/cluster/cluster-fixture.ts";
+import { behindOwn } from "../../kit/cluster/self-closing-fixture.ts";
 
 const three = atRest("b c d");
 const { replicas } = three;

@@ -1,12 +1,19 @@
 import { expect, test } from "@jest/globals";
-import { planChange } from "../../src/change/plan-change.ts";
-import { synth } from "../../src/constructs/synth.ts";
-import { desiredTopology } from "../../src/topology/desired.ts";
-import { observe } from "../../src/topology/observe.ts";
-import type { Topology } from "../../src/topology/topology.ts";
-import { applied } from "../kit/cluster/applied.ts";
-import { atRest, endpointOf, settings, specOf, startupScript, withEndpoint } from "../kit/cluster/cluster-fixture.ts";
-import { behindOwn, closable } from "../kit/cluster/self-closing-fixture.ts";
+import { planChange } from "../../../src/change/plan-change.ts";
+import { synth } from "../../../src/constructs/synth.ts";
+import { desiredTopology } from "../../../src/topology/desired.ts";
+import { observe } from "../../../src/topology/observe.ts";
+import type { Topology } from "../../../src/topology/topology.ts";
+import { applied } from "../../kit/cluster/applied.ts";
+import {
+  atRest,
+  endpointOf,
+  settings,
+  specOf,
+  startupScript,
+  withEndpoint,
+} from "../../kit/cluster/cluster-fixture.ts";
+import { behindOwn, closable } from "../../kit/cluster/self-closing-fixture.ts";
 
 const endpoint = {
   kind: "internal",

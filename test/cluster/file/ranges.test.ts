@@ -1,6 +1,6 @@
 import { describe, expect, test } from "@jest/globals";
-import { isOpen } from "../../src/cluster/file/endpoint/access.ts";
-import { internetShare, newRanges } from "../../src/cluster/file/ranges.ts";
+import { isOpen } from "../../../src/cluster/file/endpoint/access.ts";
+import { internetShare, newRanges } from "../../../src/cluster/file/ranges.ts";
 
 const halves = ["0.0.0.0/1", "128.0.0.0/1"];
 

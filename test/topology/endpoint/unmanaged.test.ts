@@ -1,11 +1,11 @@
 import { expect, test } from "@jest/globals";
-import { planChange } from "../../src/change/plan-change.ts";
-import { synth } from "../../src/constructs/synth.ts";
-import { observe } from "../../src/topology/observe.ts";
-import type { Topology } from "../../src/topology/topology.ts";
-import { applied } from "../kit/cluster/applied.ts";
-import { settings } from "../kit/cluster/cluster-fixture.ts";
-import { behindOwn as cluster } from "../kit/cluster/self-closing-fixture.ts";
+import { planChange } from "../../../src/change/plan-change.ts";
+import { synth } from "../../../src/constructs/synth.ts";
+import { observe } from "../../../src/topology/observe.ts";
+import type { Topology } from "../../../src/topology/topology.ts";
+import { applied } from "../../kit/cluster/applied.ts";
+import { settings } from "../../kit/cluster/cluster-fixture.ts";
+import { behindOwn as cluster } from "../../kit/cluster/self-closing-fixture.ts";
 
 const resources = (topology: Topology) => applied(synth(settings, topology));
 

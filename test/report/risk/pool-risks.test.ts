@@ -1,7 +1,7 @@
 import { expect, test } from "@jest/globals";
-import { changedPools } from "../../src/report/risk/pools.ts";
-import { desiredTopology } from "../../src/topology/desired.ts";
-import { poolSpec, specOf, startupScript } from "../kit/cluster/cluster-fixture.ts";
+import { changedPools } from "../../../src/report/risk/pools.ts";
+import { desiredTopology } from "../../../src/topology/desired.ts";
+import { poolSpec, specOf, startupScript } from "../../kit/cluster/cluster-fixture.ts";
 
 test.each([
   ["persistent-disk", { size: 2 }, [/no worker in europe-west1-d/]],

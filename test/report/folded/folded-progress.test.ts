@@ -1,7 +1,7 @@
 import { stripVTControlCharacters } from "node:util";
 import { describe, expect, test } from "@jest/globals";
-import type { ApplyEvent } from "../../src/report/apply-event.ts";
-import { FoldedProgress } from "../../src/report/folded/folded-progress.ts";
+import type { ApplyEvent } from "../../../src/report/apply-event.ts";
+import { FoldedProgress } from "../../../src/report/folded/folded-progress.ts";
 
 const [address, disk] = ["google_compute_instance.replica_prod-c", "google_compute_disk.etcd_prod-c"];
 
