@@ -20,3 +20,13 @@ test("R11, B1: a replica that others were told of, and that the state does not k
   expect(withoutInstance(left)).toEqual({ members: [], replicas: ["prod-c"] });
   expect(withoutInstance(resources)).toEqual({ members: [], replicas: [] });
 });
+
+test("R11: a new etcd node is looked for, even if it was announced to one other node only", () => {
+  const grown = applied(synth(settings, apart("b c d", "b")));
+  const torn = applied(synth(settings, apart("b c", "b"))).map((resource) =>
+    resource.name.endsWith("etcd-b")
+      ? (grown.find(({ type, name }) => type === resource.type && name === resource.name) ?? resource)
+      : resource,
+  );
+  expect(withoutInstance(torn).members).toEqual(["prod-etcd-d"]);
+});

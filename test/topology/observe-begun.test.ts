@@ -4,7 +4,7 @@ import { desiredControlPlane } from "../../src/constructs/desired.ts";
 import { synth } from "../../src/constructs/synth.ts";
 import { desiredTopology } from "../../src/topology/desired.ts";
 import { observe } from "../../src/topology/observe.ts";
-import { observeBegun } from "../../src/topology/observe-begun.ts";
+import { isBegun, observeBegun } from "../../src/topology/observe-begun.ts";
 import type { Resource } from "../../src/topology/resource.ts";
 import type { Topology } from "../../src/topology/topology.ts";
 import { applied } from "../kit/cluster/applied.ts";
@@ -18,6 +18,7 @@ import {
   startupScript,
 } from "../kit/cluster/cluster-fixture.ts";
 import { apart } from "../kit/cluster/external-etcd-fixture.ts";
+import { behindOwn } from "../kit/cluster/self-closing-fixture.ts";
 
 const addressOf = ({ type, name }: Resource) => `${type}.${name}`;
 /** What the creation of a topology has made when its first instance cannot be created: nothing that needs an instance. */
@@ -59,6 +60,27 @@ describe("R11: what a creation has made before its first instance", () => {
     const rest = applied(synth(settings, cleared));
     expect(rest.map(addressOf)).toContain("google_compute_address.endpoint");
     expect(observeBegun(rest, wanted)).toBeNull();
+  });
+
+  test("is for the creation to go on from behind a load balancer of one's own, too", () => {
+    expect(observeBegun(begun(behindOwn("b")), behindOwn("b"))).toBeNull();
+  });
+
+  test.each([
+    ["a group in another zone", "c", "whenReplicated", /instance_group$/],
+    ["a health check without its backend service", "b", "always", /health_check$/],
+  ] as const)("is in the way, even if all that does not fit is %s", (_, before, mode, type) => {
+    const wanted = atRest("b");
+    const extra = begun(atRest(before, mode)).filter((resource) => type.test(resource.type));
+    expect(planChange(observeBegun([...begun(wanted), ...extra], wanted), wanted).steps[0]?.kind).toBe(
+      "clear-creation",
+    );
+  });
+
+  test("is not mistaken for a cluster that has lost all its instances", () => {
+    const empty: Topology = { ...atRest("b"), replicas: [], members: [], secretAccess: "write" };
+    const topologies: Topology[] = [empty, { ...empty, members: ["prod-b"] }, { ...empty, secretAccess: "none" }];
+    expect(topologies.map(isBegun)).toEqual([true, false, false]);
   });
 
   describe("C2: of pools", () => {
