@@ -70,7 +70,7 @@ const pool = z
         }),
       )
       .default([])
-      .meta({ title: "Taints", description: "Taints of the pool's nodes. Only pods that tolerate them run there." }),
+      .meta({ title: "Taints", description: "Taints of the pool's nodes, each as KEY=VALUE:EFFECT." }),
     spot: z.boolean().default(false).meta({
       title: "Spot",
       description: "Spot VMs cost less, and Compute Engine may stop them at any time.",
