@@ -15,5 +15,6 @@ export function compiledFolder(env: NodeJS.ProcessEnv): string | undefined {
 /** Lets Node.js keep what it compiles of modules that are loaded from now on. Node.js 20 cannot. */
 export function keepCompiled(env: NodeJS.ProcessEnv): void {
   const folder = compiledFolder(env);
-  if (folder !== undefined) module.enableCompileCache?.(folder);
+  const { enableCompileCache } = module as { enableCompileCache?: (folder: string) => unknown };
+  if (folder !== undefined) enableCompileCache?.(folder);
 }

@@ -3,6 +3,7 @@ import { traits } from "../../plan/step.ts";
 import { sameTopology } from "../../topology/equal.ts";
 import { allInstances, type Fleet, fleetsOf, fleetWith } from "../../topology/fleet.ts";
 import type { Instance, Topology } from "../../topology/topology.ts";
+import { groupBy } from "../group-by.ts";
 import { counted } from "./count-phrase.ts";
 
 /** Titles that are shown if the replicas stay as they are; of more, how many there are. */
@@ -84,7 +85,7 @@ function restartPhrases(to: Topology, steps: readonly DetailedStep[]): string[] 
       const how = keepsMachineType ? news : (["restart", ` as ${is.machineType}`] as const);
       return { name: subject, noun, how };
     });
-  return [...Map.groupBy(restarts, ({ how, noun }) => [...how, noun].join("…"))].map(([key, group]) => {
+  return [...groupBy(restarts, ({ how, noun }) => [...how, noun].join("…"))].map(([key, group]) => {
     const [verb, rest, noun = ""] = key.split("…");
     const who = group.length > 2 ? counted(group.length, noun) : group.map(({ name }) => name).join(" and ");
     return `${verb} ${who}${rest}`;

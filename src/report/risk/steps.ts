@@ -2,12 +2,13 @@ import type { DetailedStep } from "../../plan/plan.ts";
 import { traits } from "../../plan/step.ts";
 import { allInstances } from "../../topology/fleet.ts";
 import type { Topology } from "../../topology/topology.ts";
+import { groupBy } from "../group-by.ts";
 import type { Stake } from "./kind.ts";
 
 /** What clients of the endpoint notice, with the steps in which they do. */
 export function interruptions(steps: readonly DetailedStep[]): readonly Stake[] {
   const noticed = steps.filter(({ endpoint }) => endpoint.interruption !== "none");
-  const alike = Map.groupBy(noticed, ({ endpoint }) => `${endpoint.interruption} ${endpoint.reason}`);
+  const alike = groupBy(noticed, ({ endpoint }) => `${endpoint.interruption} ${endpoint.reason}`);
   return [...alike.values()].flatMap((group): Stake[] => {
     const [first] = group;
     if (first === undefined) return [];
