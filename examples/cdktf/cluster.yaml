@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schema/cluster.schema.json
-# The control plane of the app in main.ts. The app chooses its own backend; Quorate reads this one.
+# The control plane of the app in main.ts. The app keeps its state in this backend, so Quorate can take over.
 apiVersion: quorate.dev/v1
 kind: Cluster
 metadata:

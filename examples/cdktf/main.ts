@@ -10,6 +10,7 @@ for (const warning of warnings) console.warn(warning);
 const app = new App();
 const stack = new TerraformStack(app, spec.name);
 new GoogleProvider(stack, "google", { project: spec.project, region: spec.region });
-new GcsBackend(stack, { bucket: "acme-terraform", prefix: "kubernetes" });
+// `quorate apply` looks for the state here: in the bucket of cluster.yaml, under this prefix.
+new GcsBackend(stack, { bucket: "acme-quorate", prefix: `quorate/${spec.project}/${spec.name}` });
 new ControlPlane(stack, spec.name, { spec });
 app.synth();

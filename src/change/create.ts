@@ -10,6 +10,7 @@ import {
 } from "../topology/fleet.ts";
 import type { Instance, Topology } from "../topology/topology.ts";
 import { endpointSteps } from "./endpoint/endpoint-steps.ts";
+import { isHealthy } from "./health.ts";
 import { arriving, find, has, type Proposal, readyChecks, type Situation, unannounced } from "./situation.ts";
 import { joined } from "./voters/add-replica.ts";
 
@@ -102,14 +103,17 @@ export function createReplicas(situation: Situation, fleet: Fleet): Proposal | u
 }
 
 /** Withdraws the replicas' right to write the cluster's secrets, once the first replica has initialised it. */
-export function revokeSecretWriter({ current }: Situation): Proposal | undefined {
-  if (current.secretAccess !== "write" || current.members.length === 0) return undefined;
+export function revokeSecretWriter({ current, health }: Situation): Proposal | undefined {
+  const isHandover = current.secretAccess === "handover";
+  if ((current.secretAccess !== "write" && !isHandover) || current.members.length === 0) return undefined;
   const fleets = fleetsOf(current);
-  const firsts = fleets.flatMap((fleet) =>
-    enrolled(current, fleet)
-      .slice(0, 1)
-      .map((name) => [fleet, name] as const),
-  );
+  const firsts = fleets.flatMap((fleet) => {
+    const names = enrolled(current, fleet);
+    // Any working instance proves that the keys are stored. By the time of a handover, the first one may be dead.
+    const healthy = isHandover ? names.find((name) => isHealthy(health, name, fleet.of(current))) : undefined;
+    const witness = healthy ?? names[0];
+    return witness === undefined ? [] : [[fleet, witness] as const];
+  });
   return {
     kind: "revoke-secret-writer",
     subject: current.settings.name,

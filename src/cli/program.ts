@@ -145,8 +145,9 @@ export function program(screen: Screen, finish: (code: ExitCode) => void): Comma
     .description("Write the Terraform configuration of each cluster as its file says, like `cdktf synth`.")
     .argument("[files...]", filesHelp)
     .option("--out <directory>", "folder for the configuration", "cdktf.out")
-    .action(async (files: string[], { out }: { out: string }) =>
-      finish(await (await import("./synth.ts")).synthFiles(files, out, screen)),
+    .option("--existing", "for clusters that exist: leave out the permissions that only a creation needs")
+    .action(async (files: string[], options: { out: string; existing?: boolean }) =>
+      finish(await (await import("./synth.ts")).synthFiles(files, options, screen)),
     );
 
   looking(root, screen, finish);

@@ -2,7 +2,7 @@ import { printClusterMetadata } from "../topology/cluster-metadata.ts";
 import { enrolled, type Fleet, fleetOfOrphan, fleetsOf, serving } from "../topology/fleet.ts";
 import { withoutKeys } from "../topology/later-keys.ts";
 import { printMembers } from "../topology/member-lists.ts";
-import { addressDescription, gceName, logicalId, metadataKey } from "../topology/names.ts";
+import { addressDescription, gceName, handoverLabel, logicalId, metadataKey } from "../topology/names.ts";
 import type { Disk, Instance, Orphan, Topology } from "../topology/topology.ts";
 import {
   type ComputeAddress,
@@ -181,7 +181,7 @@ function internalAddress(scope: Construct, { settings }: Topology, fleet: Fleet,
 
 function dataDisk(
   scope: Construct,
-  { settings }: Topology,
+  { settings, secretAccess }: Topology,
   fleet: Fleet,
   { name, zone, disk }: { readonly name: string; readonly zone: string; readonly disk: Disk },
   identity: Identity,
@@ -193,7 +193,11 @@ function dataDisk(
       zone,
       type: disk.type,
       size: disk.sizeGb,
-      labels: { "quorate-cluster": settings.name, [sorts[fleet.instance].label]: name },
+      labels: {
+        "quorate-cluster": settings.name,
+        [sorts[fleet.instance].label]: name,
+        ...(secretAccess === "handover" && { [handoverLabel]: "pending" }),
+      },
       // So that a disk without instances or this right can only be what is left of a cluster that was.
       dependsOn: identity.writers,
     }),

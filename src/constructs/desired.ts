@@ -11,6 +11,15 @@ export function desiredControlPlane(spec: ClusterSpec): Topology {
   return desiredTopology(spec, startupScript(), addOnManifests(spec));
 }
 
+/**
+ * Returns the topology for one plain `terraform apply`. Unless the cluster is `existing`, its instances may write and read the
+ * cluster's secrets: the first one stores the keys, and the others wait for them and join.
+ */
+export function standaloneControlPlane(spec: ClusterSpec, existing: boolean): Topology {
+  const atRest = desiredControlPlane(spec);
+  return existing ? atRest : { ...atRest, secretAccess: "handover" };
+}
+
 /** The topology whose replicas delete all Services of type LoadBalancer, and let nobody make new ones. */
 export function refusingBalancers(topology: Topology): Topology {
   return { ...topology, replicas: topology.replicas.map((each) => withAddOn(each, noBalancers, balancerRefusal)) };

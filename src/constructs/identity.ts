@@ -65,7 +65,7 @@ export class Identity extends Construct {
         }),
       );
     this.writers =
-      secretAccess === "write"
+      secretAccess === "write" || secretAccess === "handover"
         ? grants("writes", logicalId.secretWriter, "roles/secretmanager.secretVersionAdder")
         : [];
     const readers =

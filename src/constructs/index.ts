@@ -7,7 +7,7 @@ import type { Diagnostic } from "../cluster/diagnostic.ts";
 import { parseClusterFile } from "../cluster/parse.ts";
 import { Construct } from "./cdktf/cdktf.ts";
 import { addControlPlane } from "./control-plane.ts";
-import { desiredControlPlane } from "./desired.ts";
+import { standaloneControlPlane } from "./desired.ts";
 
 export type { ClusterDocument, ClusterSpec };
 
@@ -15,19 +15,27 @@ export type { ClusterDocument, ClusterSpec };
 export interface ControlPlaneProps {
   /** The cluster that is asked for, as `parseCluster` returns it. It has no default. */
   readonly spec: ClusterSpec;
+  /**
+   * Set this once all instances have joined the cluster. It leaves out their permission to write and read the cluster's keys in
+   * Secret Manager, which only a creation needs. Default: false.
+   */
+  readonly existing?: boolean;
 }
 
 /**
- * Everything that a control plane is on GCE, at rest: as if all that the spec asks for were there. Put one control plane
- * into a stack, because Terraform addresses are chosen by the replicas' names. The stack brings the google provider,
- * with the project and the region of the spec, and the backend.
+ * All resources of a cluster on GCE. Put one control plane into a stack, because Terraform addresses are chosen by the
+ * replicas' names. The stack brings the google provider, with the project and the region of the spec, and the backend.
  *
- * Applying it creates a cluster. To change one, use `quorate apply`: it takes the steps that keep quorum one at a time.
+ * One `terraform apply` creates the cluster; the instances finish setting it up after Terraform has ended. They keep access to
+ * the cluster's keys until you set `existing`, or until `quorate apply` takes the cluster over.
+ *
+ * To change a cluster, use `quorate apply`: it takes the steps that keep quorum one at a time. It needs the stack's state in the
+ * spec's bucket, under the prefix `quorate/PROJECT/NAME`, and no other resources in that state.
  */
 export class ControlPlane extends Construct {
-  constructor(scope: Construct, id: string, { spec }: ControlPlaneProps) {
+  constructor(scope: Construct, id: string, { spec, existing = false }: ControlPlaneProps) {
     super(scope, id);
-    addControlPlane(this, desiredControlPlane(spec));
+    addControlPlane(this, standaloneControlPlane(spec, existing));
   }
 }
 

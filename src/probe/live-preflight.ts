@@ -27,7 +27,8 @@ export function livePreflight(
   return [
     ...unknownMembers(topology, reports, subjects),
     ...alarms(reports, subjects),
-    ...leaderless(topology, reports),
+    // A plain `terraform apply` ends before etcd has started: the gates wait for that.
+    ...(topology.secretAccess === "handover" ? [] : leaderless(topology, reports)),
   ];
 }
 

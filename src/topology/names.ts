@@ -190,3 +190,6 @@ export const metadataKey = {
   /** `true` on an instance that refuses connections from load balancers that Quorate does not command. */
   closed: "quorate-closed",
 } as const;
+
+/** The label of data disks that tells the secret access `handover` from `write`. */
+export const handoverLabel = "quorate-handover";

@@ -2,7 +2,7 @@ import { endpointShape } from "./endpoint/endpoint.ts";
 import { byName } from "./fleet.ts";
 import { lackingKeys, laterText } from "./later-keys.ts";
 import { agreedMembers, type MemberList, namesWithoutInstance, type Unseen } from "./member-lists.ts";
-import { etcdSecrets, logicalId, metadataKey, resourceType, type Secret, secrets } from "./names.ts";
+import { etcdSecrets, handoverLabel, logicalId, metadataKey, resourceType, type Secret, secrets } from "./names.ts";
 import { outdatedParts } from "./outdated-parts.ts";
 import { Attributes, baseName, type Resource, View } from "./resource.ts";
 import { observeSettings } from "./settings.ts";
@@ -76,7 +76,10 @@ export function withoutInstance(resources: readonly Resource[]): Unseen {
 function observeSecretAccess(view: View): SecretAccess {
   const some = (right: (secret: Secret) => string) =>
     [...secrets, ...etcdSecrets].some((secret) => view.has(resourceType.secretIamMember, right(secret)));
-  if (some(logicalId.secretWriter)) return "write";
+  const awaitsHandover = view
+    .named(resourceType.disk, "etcd")
+    .some(([, disk]) => disk.map("labels").has(handoverLabel));
+  if (some(logicalId.secretWriter)) return awaitsHandover ? "handover" : "write";
   return some(logicalId.secretReader) ? "read" : "none";
 }
 

@@ -71,9 +71,10 @@ export interface Pool {
 
 /**
  * `write`: until the first replica has initialised the cluster. `read`: while a replica joins. `none`: at rest; members have on
- * their disks what they need.
+ * their disks what they need. `handover`: the rights of `write`, granted by a plain `terraform apply` and kept until Quorate takes
+ * over. That cluster may be in use, so the planner takes none of the shortcuts of a creation.
  */
-export type SecretAccess = "write" | "read" | "none";
+export type SecretAccess = "write" | "handover" | "read" | "none";
 
 /** What is left of an instance that is gone, or was never finished: its reserved address, its data disk. */
 export interface Orphan {

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "@jest/globals";
 import { parseClusterFile } from "../../src/cluster/parse.ts";
-import { desiredControlPlane } from "../../src/constructs/desired.ts";
+import { standaloneControlPlane } from "../../src/constructs/desired.ts";
 import { stackSettings, synth } from "../../src/constructs/synth.ts";
 
 const root = mkdtempSync(join(tmpdir(), "quorate-package-"));
@@ -51,7 +51,7 @@ describe("D8: the package in an app of somebody's own", () => {
     const { resource, locals } = JSON.parse(readFileSync(join(app, "cdktf.out/stacks/prod/cdk.tf.json"), "utf8"));
     const { spec } = parseClusterFile(readFileSync(join(app, "cluster.yaml"), "utf8"), "cluster.yaml");
     if (spec === undefined) throw new Error("The example's cluster file has mistakes");
-    const ours = synth(stackSettings(spec), desiredControlPlane(spec));
+    const ours = synth(stackSettings(spec), standaloneControlPlane(spec, false));
     expect({ resource, locals }).toEqual({ resource: ours.resource, locals: ours.locals });
     expect(Object.keys(resource.google_compute_instance)).toHaveLength(3);
   });

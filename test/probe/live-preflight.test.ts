@@ -103,6 +103,11 @@ describe("a plan may begin", () => {
     expect(found(stopped, three, { "prod-b": { role: "follower" }, "prod-c": null, "prod-d": null })).toEqual([]);
   });
 
+  test("if Quorate takes over before the instances of a plain `terraform apply` have started etcd", () => {
+    const booting = Object.fromEntries(three.members.map((name) => [name, { role: "none", voters: [] } as const]));
+    expect(found({ ...three, secretAccess: "handover" }, three, booting)).toEqual([]);
+  });
+
   test("while the cluster is being created", () => {
     const creating = { ...withEndpoint(three, { backends: ["prod-b"] }), secretAccess: "write" as const };
     expect(found(creating, three, { "prod-b": { role: "none", voters: [] } })).toEqual([]);

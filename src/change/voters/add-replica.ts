@@ -31,7 +31,7 @@ export function joined(topology: Topology, fleet: Fleet, joining: readonly Insta
   const zones = joining.map(({ zone }) => zone);
   return {
     ...enrol(topology, fleet, joining),
-    secretAccess: topology.secretAccess === "write" ? "write" : "read",
+    secretAccess: topology.secretAccess === "none" ? "read" : topology.secretAccess,
     endpoint: fleet.serves ? endpointSteps(topology).extend(endpoint, zones) : endpoint,
   };
 }

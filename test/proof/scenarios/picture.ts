@@ -84,7 +84,9 @@ export function state(topology: Topology | null): string {
       const parts = [...(etcdDisk === undefined ? [] : ["disk"]), ...(address ? ["address"] : [])];
       return `left of ${short(name)}: ${parts.join(" and ")}`;
     }),
-    { write: "secrets writable", read: "secrets readable", none: "" }[secretAccess],
+    { write: "secrets writable", handover: "secrets writable until the handover", read: "secrets readable", none: "" }[
+      secretAccess
+    ],
   ].filter((text) => text !== "");
   return [`now: ${shape(topology)}`, ...facts].join(" | ");
 }
