@@ -46,7 +46,8 @@ export function clearRetention(bucket: string): string {
 export function keepVersions(bucket: string, lifecycle: readonly unknown[]): string {
   // An apostrophe would end the shell's quotes; JSON has another way to write it.
   const json = JSON.stringify({ rule: lifecycle }).replaceAll("'", "\\u0027");
-  return `echo '${json}' | gcloud storage buckets update gs://${bucket} --versioning --lifecycle-file=/dev/stdin`;
+  // gcloud resolves the path before it reads the file, so /dev/stdin does not work here.
+  return `f=$(mktemp) && printf %s '${json}' >"$f" && gcloud storage buckets update gs://${bucket} --versioning --lifecycle-file="$f" && rm "$f"`;
 }
 
 export function grantBucket(bucket: string, role: Role, member: string): string {

@@ -40,7 +40,7 @@ describe("D12: a project of the local cloud", () => {
     await client.create(`${project}/services:batchEnable`, { serviceIds: names.split(" ") });
     const uniform = { iamConfiguration: { uniformBucketLevelAccess: { enabled: true } } };
     await client.create("/storage/v1/b?project=acme-prod", { name: "acme-quorate", ...uniform });
-    const [, lifecycle = ""] = /^echo '(.*)' \|/.exec(bucket?.commands[1] ?? "") ?? [];
+    const [, lifecycle = ""] = /printf %s '(.*)'/.exec(bucket?.commands[1] ?? "") ?? [];
     const settings = { versioning: { enabled: true }, lifecycle: JSON.parse(lifecycle) };
     await client.call("PATCH", "/storage/v1/b/acme-quorate", settings);
     expect(await look()).toEqual([]);

@@ -84,7 +84,7 @@ test("rules of a bucket's lifecycle are kept, and cannot leave the shell's quote
   const theirs = { action: { type: "Delete" }, condition: { matchesPrefix: ["it's'; reboot; '"] } };
   const settings = { uniformAccess: true, versioning: true, retentionSeconds: null, lifecycle: [theirs] };
   const [command = ""] = without("ok", examine(subject, { ...fine, bucket: { value: settings } }))[0]?.commands ?? [];
-  const [, quoted = "", rest] = /^echo '([^']*)' \| (gcloud [^']*)$/.exec(command) ?? [];
+  const [, quoted = "", rest] = /^[^']* printf %s '([^']*)' >"\$f" && (gcloud [^']*)$/.exec(command) ?? [];
   expect(rest).toBeDefined();
   expect(JSON.parse(quoted).rule[0]).toEqual(theirs);
 });

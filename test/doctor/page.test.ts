@@ -15,7 +15,7 @@ const path = "docs/getting-started-gcp.md";
 /** The commands of the page's code blocks as a shell reads them. */
 function commandsOf(page: string): string[] {
   return [...page.matchAll(/```sh\n([\s\S]*?)```/g)]
-    .flatMap(([, block = ""]) => block.replace(/\\\n|(?<=\|)\n/g, "").split("\n"))
+    .flatMap(([, block = ""]) => block.replace(/\\\n|(?<=\||&&)\n/g, "").split("\n"))
     .map((command) => command.replace(/ +/g, " ").trim());
 }
 
