@@ -22,6 +22,8 @@ spec:
     - name: general
       zones: [europe-west1-b, europe-west1-c, europe-west1-d]
       size: 3
+      # With the default of 100 GB, the cluster would exceed a new project's quota of 500 GB of SSD.
+      diskSizeGb: 50
   addons:
     network: flannel
     metricsServer: true

@@ -1,5 +1,7 @@
+import { readFileSync } from "node:fs";
 import { afterEach, describe, expect, test } from "@jest/globals";
 import { askProject } from "../../src/adapters/ask-project.ts";
+import { parseClusterFile } from "../../src/cluster/parse.ts";
 import { examine } from "../../src/doctor/examine.ts";
 import { bucketPermissions, projectPermissions } from "../../src/doctor/permissions.ts";
 import type { Subject } from "../../src/doctor/subject.ts";
@@ -50,6 +52,14 @@ describe("D12: a project of the local cloud", () => {
     const { client, look } = await start();
     expect(await look()).toEqual([]);
     expect(client.cloud.journal()).toEqual([]);
+  });
+
+  test("has the quota for the README's cluster", async () => {
+    const { look } = await start();
+    const file = "examples/whole-cluster.yaml";
+    const { spec } = parseClusterFile(readFileSync(file, "utf8"), file);
+    if (spec === undefined) throw new Error(`${file} is invalid`);
+    expect(await look({ ...subject, spec })).toEqual([]);
   });
 
   test("names the permissions that the caller lacks", async () => {
