@@ -10,7 +10,7 @@ import { sorted } from "./sorted.ts";
 import type { Disk, Instance, Topology } from "./topology.ts";
 import { desiredPools } from "./workloads/pools.ts";
 
-/** The etcd that new clusters run (decision 17). Clusters that exist keep theirs. */
+/** The etcd that new clusters run (docs/decisions/0030). Clusters that exist keep theirs. */
 export const etcdVersion = "3.6.16";
 
 const bootDiskGb = 20;

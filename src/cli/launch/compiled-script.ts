@@ -40,6 +40,7 @@ function read(path: string, digest: Buffer): Buffer | undefined {
   try {
     const bytes = readFileSync(path);
     const data = bytes.subarray(2 * digestBytes);
+    // V8 compares only the length of the source, so the file carries digests of the source and of the cache.
     const whole = Buffer.concat([digest, sha256(data)]);
     return whole.equals(bytes.subarray(0, 2 * digestBytes)) ? data : undefined;
   } catch {
