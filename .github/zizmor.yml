@@ -7,6 +7,11 @@ rules:
         # Our own action: a commit cannot name its own SHA. A release writes the SHA in (scripts/pin-release.ts).
         quorate/*: ref-pin
         "*": hash-pin
+  excessive-permissions:
+    ignore:
+      # The job `change` inherits what its caller grants, so that callers without its optional permissions still start.
+      # test/action/workflows.test.ts checks that every other job names its own.
+      - clusters.yml
   dangerous-triggers:
     ignore:
       # `issue_comment` runs with a token that may write, so code of a pull request must not run there. Nothing is checked out;

@@ -36,7 +36,7 @@ on:
         description: The label of the runners.
         type: string
         default: ubuntu-latest
-permissions: {}
+# No `permissions` here: they would replace those that the job `change` inherits.
 jobs:
   decide:
     # Which of the jobs below does what the event asks for? This one has no identity at Google, and the others start only for
@@ -98,14 +98,8 @@ jobs:
     runs-on: ${{ inputs.runner }}
     timeout-minutes: 120
     environment: ${{ inputs.environment }} # its rules are checked before this job gets the identity that may change things
-    permissions:
-      contents: read
-      pull-requests: write
-      checks: read
-      statuses: read # whether required checks have passed, for an apply before the merge
-      deployments: write
-      actions: read # whether a run that has left a lock has ended
-      id-token: write
+    # This job inherits the permissions of its caller. It uses `statuses: read` and `actions: read` if it gets them, but must not
+    # ask for them: GitHub starts no job at all if a called workflow asks for more than its caller grants.
     # A newer push may take the place of a waiting one: each applies what the branch asks for then. Nothing else is dropped;
     # Quorate itself changes one cluster at a time.
     concurrency:

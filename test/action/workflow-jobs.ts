@@ -21,6 +21,7 @@ interface Trigger {
 
 export interface Workflow {
   readonly on: Readonly<Record<string, Trigger | null>>;
+  readonly permissions?: Job["permissions"];
   readonly jobs: Readonly<Record<string, Job>>;
 }
 
@@ -61,7 +62,7 @@ export function startedJobs({ jobs }: Workflow, github: object, decided = "", in
   return started;
 }
 
-/** Whether a job can get an identity at Google. */
-export function hasIdentity({ permissions = {} }: Job): boolean {
-  return permissions["id-token"] === "write";
+/** Whether a job can get an identity at Google. A job that names no permissions may inherit that one. */
+export function hasIdentity({ permissions }: Job): boolean {
+  return permissions === undefined || permissions["id-token"] === "write";
 }

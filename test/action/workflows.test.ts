@@ -187,6 +187,12 @@ describe("the reusable workflow", () => {
     }
   });
 
+  test("lets only the job that applies inherit the caller's permissions", () => {
+    const inheriting = Object.entries(called.jobs).filter(([, job]) => job.permissions === undefined);
+    expect(inheriting.map(([name]) => name)).toEqual(["change"]);
+    expect(called.permissions).toBeUndefined();
+  });
+
   test("has the same events as the workflow that it stands for", () => {
     expect(readWorkflow("examples/workflows/reusable.yml").on).toEqual(readWorkflow(single).on);
   });
