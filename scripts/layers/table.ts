@@ -78,6 +78,8 @@ export const folders: Readonly<Record<string, Layer>> = { ...pure, ...edges };
 
 /** Files with a row of their own, by their path from `src`: they may import this, and nothing that their folder may. */
 export const files: Readonly<Record<string, Layer>> = {
+  // The version is a constant of the program; the bundle holds it.
+  "cluster/release.ts": { imports: ["../package.json"], modules: [] },
   // The text of these files is a constant of the program; the bundle holds it.
   "bootstrap/instance-files.ts": { imports: [], modules: ["node:fs"] },
   // The barrel of the bindings costs seconds, so each is imported by its full path.

@@ -30,6 +30,8 @@ export type RunErrorCode =
   | "plan-format"
   /** State that is not of a cluster that this version can go on from. */
   | "unusable-state"
+  /** A newer release of Quorate has written the state. */
+  | "newer-release"
   /** A step would create what another cluster has. */
   | "name-taken"
   /** There is no state of the cluster where its file says that it is. */

@@ -13,6 +13,7 @@ import type { Topology } from "../topology/topology.ts";
 import { adopt } from "./adopt.ts";
 import type { Cloud, Storage } from "./ports.ts";
 import { refuseHiddenInstance } from "./refusals/hidden-instance.ts";
+import { refuseNewerRelease, releaseOutput } from "./refusals/newer-release.ts";
 import { storedResources } from "./stored-resources.ts";
 
 /** An import into Terraform's state. */
@@ -23,6 +24,7 @@ interface Import {
 
 const configurationFile = "main.tf.json";
 const importsFile = "imports.tf.json";
+const releaseFile = "release.tf.json";
 const planFile = "step.tfplan";
 const copyFile = "terraform.tfstate";
 /** What Terraform could not store, and people may need. */
@@ -64,6 +66,7 @@ export class Workspace {
     const { terraform, directory, settings, storage, copiedState } = this.#options;
     const state = await storage.readState();
     refuseForeignProviders(state ?? "");
+    refuseNewerRelease(state);
     await emptyFolder(directory);
     if (copiedState !== undefined) await writeFile(join(directory, copyFile), copiedState, { mode: 0o600 });
     await this.#configure(null, [], []);
@@ -142,6 +145,7 @@ export class Workspace {
     const { configuration, texts } = apartFromTexts(this.configuration(topology, created));
     for (const [file, text] of texts) await write(file, text);
     await write(configurationFile, json(configuration));
+    await write(releaseFile, json(topology === null ? {} : releaseOutput));
     await write(importsFile, json(imports.length > 0 ? { import: imports } : {}));
   }
 

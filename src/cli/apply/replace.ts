@@ -8,6 +8,7 @@ import { propose } from "../../propose/propose.ts";
 import { renderJson } from "../../report/json/json.ts";
 import { renderTerminal } from "../../report/terminal/terminal.ts";
 import { observeStored } from "../../workflow/observe-live.ts";
+import { forPlanning } from "../../workflow/stored-resources.ts";
 import type { ExitCode } from "../exit.ts";
 import { type Screen, tellDiagnostics } from "../screen.ts";
 import { type ApplyOptions, applyRequest } from "./apply.ts";
@@ -44,7 +45,7 @@ async function preview(
   screen: Screen,
 ): Promise<ExitCode> {
   const storage = new ClusterAccess(process.env, process.cwd()).storage(spec);
-  const plan = propose({ spec, observed: await observeStored(storage), basis: "state", request });
+  const plan = propose({ spec, observed: await observeStored(forPlanning(storage)), basis: "state", request });
   const cloud = cloudName(process.env).name;
   screen.print(format === "json" ? renderJson(plan) : renderTerminal(plan, { ...screen, details, cloud }));
   return hasErrors(plan.diagnostics) ? 1 : 0;

@@ -17,6 +17,7 @@ import type { Plan } from "../../plan/plan.ts";
 import { compareSpecs } from "../../propose/compare-specs.ts";
 import { propose } from "../../propose/propose.ts";
 import { observeStored } from "../../workflow/observe-live.ts";
+import { forPlanning } from "../../workflow/stored-resources.ts";
 
 /** The plan of one cluster, and the file that it is of. */
 export interface ClusterPlan {
@@ -84,7 +85,7 @@ async function* fromStates(files: readonly ClusterFile[]): AsyncGenerator<Cluste
 async function observed(file: ClusterFile, access: ClusterAccess): Promise<() => ClusterPlan | Diagnostic> {
   const spec = specOf(file);
   try {
-    const topology = await observeStored(access.storage(spec), desiredControlPlane(spec));
+    const topology = await observeStored(forPlanning(access.storage(spec)), desiredControlPlane(spec));
     return () => planOf(file, propose({ spec, observed: topology, basis: "state" }));
   } catch (error) {
     if (!isUserError(error)) throw error;
