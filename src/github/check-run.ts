@@ -15,6 +15,8 @@ export interface PlanRecord {
   readonly steps: readonly RecordedStep[];
   /** The digest of the plan without steps. */
   readonly stack: string;
+  /** The release of Quorate that has made the plan. */
+  readonly release: string;
   readonly title: string;
   /** Markdown, at most 65,535 characters. */
   readonly summary: string;
@@ -77,7 +79,8 @@ export async function readRecord({ octokit, owner, repo }: Github, place: Record
   const digest = latest?.external_id ?? "";
   if (latest?.conclusion !== "success" || !isDigest.test(digest)) return { reviewed: undefined, doubts };
   const text = latest.output.text ?? "";
-  return { reviewed: { digest, steps: parseSteps(text), stack: stackLine.exec(text)?.[1] }, doubts };
+  const release = releaseLine.exec(text)?.[1] ?? null;
+  return { reviewed: { digest, steps: parseSteps(text), stack: stackLine.exec(text)?.[1], release }, doubts };
 }
 
 /** An attempt of a run records a cluster's plan once, and says which one it is. */
@@ -106,6 +109,7 @@ function checkName(cluster: string): string {
 
 const isDigest = /^sha256:[0-9a-f]{64}$/;
 const stackLine = /^(sha256:[0-9a-f]{64})$/m;
+const releaseLine = /^Recorded by Quorate (\d[\w.+-]{0,40})$/m;
 const fence = "~~~";
 const explanation = [
   "The steps, each with the digest of the plan from there on, and below it those of its changes; last, the digest of a plan without steps:",
@@ -114,13 +118,14 @@ const explanation = [
 /** Somewhat less than GitHub takes. */
 const mostCharacters = 65_000;
 
-function printSteps({ steps, stack }: Pick<PlanRecord, "steps" | "stack">): string {
+function printSteps({ steps, stack, release }: PlanRecord): string {
   const print = (withChanges: boolean) =>
     steps.flatMap(({ digest, title, changes }) => [
       `${digest} ${title.replace(/\s+/g, " ")}`,
       ...(withChanges && changes.length > 0 ? [`  ${changes.join(" ")}`] : []),
     ]);
-  const text = (lines: readonly string[]) => [...explanation, fence, ...lines, stack, fence].join("\n");
+  const text = (lines: readonly string[]) =>
+    [...explanation, fence, ...lines, stack, fence, `Recorded by Quorate ${release}`].join("\n");
   const whole = text(print(true));
   return whole.length <= mostCharacters ? whole : text(print(false));
 }

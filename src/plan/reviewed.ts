@@ -20,6 +20,8 @@ export interface Reviewed {
   readonly steps: readonly RecordedStep[];
   /** The digest of the plan without steps: its cluster, state and provider. Without it, no part of a last step is reviewed. */
   readonly stack?: string | undefined;
+  /** The release of Quorate that recorded the review; null if the record is too old to say. Absent without a record. */
+  readonly release?: string | null;
 }
 
 /** A plan's steps for the record of its review. */

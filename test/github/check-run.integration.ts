@@ -44,6 +44,7 @@ const record = (letter: string | undefined, more: Partial<CheckRun.PlanRecord> =
     digest: letter === undefined ? undefined : digest(letter),
     steps: letter === undefined ? [] : stepsOf(letter),
     stack: digest("0"),
+    release: "1.2.3",
     title: "grow",
     summary: "grow",
     url: attempt(1),
@@ -60,6 +61,7 @@ describe("the record of what was reviewed (D4)", () => {
       digest: digest("a"),
       steps: stepsOf("a"),
       stack: digest("0"),
+      release: "1.2.3",
     });
   });
 

@@ -82,7 +82,7 @@ function left(file: ClusterFile): Omit<Outcome, "expected"> {
 }
 
 const notRecorded =
-  "No verified plan of this change was reviewed. Start the workflow with the command plan. If the plan is right, start it with the command apply, the cluster's name and the plan's digest.";
+  "No verified plan of this change was reviewed. Start the workflow with the command plan. If the plan is right, start it with the command apply, the cluster's name and the plan's digest. The first cluster of a project and bucket is verified in its pull request only if the input backends of the workflow names both.";
 
 /**
  * The files that the push which has started this run left alone. What their clusters still wait for, such as the settings

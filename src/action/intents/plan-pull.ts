@@ -1,6 +1,7 @@
 import { setOutput } from "@actions/core";
 import { hasErrors } from "../../cluster/diagnostic.ts";
 import { clip } from "../../cluster/printable.ts";
+import { release } from "../../cluster/release.ts";
 import { appOf, recordPlan } from "../../github/check-run.ts";
 import type { Asker } from "../../github/intent.ts";
 import { isForbidden } from "../../github/permission.ts";
@@ -122,6 +123,7 @@ async function record(
         digest: hasErrors(plan.diagnostics) ? undefined : plan.digest,
         steps: recordedSteps(plan),
         stack: digest(plan, []),
+        release,
         title: clip(headlineOf(plan), titleCharacters),
         summary: clusterSection(cluster, checkCharacters, filesOf({ repositoryUrl, head: head.sha })),
         url: attemptUrl,

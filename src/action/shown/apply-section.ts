@@ -1,4 +1,5 @@
 import type { ClusterSpec } from "../../cluster/cluster-spec.ts";
+import { release } from "../../cluster/release.ts";
 import type { Plan } from "../../plan/plan.ts";
 import { refusesRest } from "../../plan/refused-rest.ts";
 import type { Reviewed } from "../../plan/reviewed.ts";
@@ -55,6 +56,7 @@ export function applySection({ cluster, applied, reviewed, replica }: Outcome, c
       const [because, why] = reviewed === undefined ? doesMore : otherPlan;
       const head = [
         `### ❌ ${inlineText(name)}: not applied, because ${because}`,
+        ...otherRelease(reviewed),
         why,
         fenced("diff", reviewDifference(applied.plan, reviewed)),
         howToApply(cluster.spec, applied.plan.digest, context.formUrl, replica),
@@ -63,6 +65,15 @@ export function applySection({ cluster, applied, reviewed, replica }: Outcome, c
       return head + planSection(cluster, applied.plan, context.maxCharacters - head.length);
     }
   }
+}
+
+/** Returns a paragraph if another release recorded the review: the same change can then have another plan. */
+function otherRelease(reviewed: Reviewed | undefined): string[] {
+  if (reviewed?.release === undefined || reviewed.release === release) return [];
+  const then = reviewed.release === null ? "an earlier release of Quorate" : `Quorate ${inlineCode(reviewed.release)}`;
+  return [
+    `The release has changed: ${then} made the reviewed plan, and this is ${inlineCode(release)}. Another release can word or plan the same change differently.`,
+  ];
 }
 
 /** What a plan said when all but the drift was refused, and how to go on. */

@@ -1,6 +1,7 @@
 import { expect, test } from "@jest/globals";
 import { applySection } from "../../../src/action/shown/apply-section.ts";
-import { recordedSteps } from "../../../src/plan/reviewed.ts";
+import { release } from "../../../src/cluster/release.ts";
+import { type Reviewed, recordedSteps } from "../../../src/plan/reviewed.ts";
 import { changeOf } from "../../kit/cluster/change-fixture.ts";
 
 const planned = (from: string, to: string) => {
@@ -13,12 +14,12 @@ const planned = (from: string, to: string) => {
 };
 const now = planned("bcdbc", "bcd");
 const then = planned("b", "bcd").plan;
-const section = (maxCharacters: number) =>
+const section = (maxCharacters: number, record: Partial<Reviewed> = {}) =>
   applySection(
     {
       cluster: now.cluster,
       applied: { kind: "not-reviewed", plan: now.plan },
-      reviewed: { digest: then.digest, steps: recordedSteps(then) },
+      reviewed: { digest: then.digest, steps: recordedSteps(then), ...record },
       expected: true,
     },
     { formUrl: undefined, maxCharacters },
@@ -27,6 +28,15 @@ const section = (maxCharacters: number) =>
 test("an apply that was refused tells what was reviewed and what would happen now (D4)", () => {
   expect(section(60_000)).toMatch(/^- Add replica prod-c in europe-west1-c$/m);
   expect(section(60_000)).toMatch(/^\+ Remove prod-c2 from the load balancer$/m);
+});
+
+test("a refused apply says so if another release recorded the review", () => {
+  expect(section(60_000, { release: "0.0.7" })).toContain(
+    "The release has changed: Quorate <code>0.0.7</code> made the",
+  );
+  expect(section(60_000, { release: null })).toContain("The release has changed: an earlier release of Quorate");
+  expect(section(60_000, { release })).not.toContain("The release has changed");
+  expect(section(60_000)).not.toContain("The release has changed");
 });
 
 test.each([5_000, 9_000, 15_000])("in %i characters, it uses the room that there is", (room) => {
