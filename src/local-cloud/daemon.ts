@@ -3,6 +3,7 @@ import { closeSync, mkdirSync, openSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 import * as z from "zod";
+import { release } from "../cluster/release.ts";
 import { claim, type DaemonRecord, isAlive, publish, readRecord, removeRecord } from "./daemon/daemon-record.ts";
 import { lastPort, rememberPort } from "./daemon/last-port.ts";
 import { environmentOf, type LocalCloud, type LocalCloudOptions, startLocalCloud } from "./local-cloud.ts";
@@ -29,7 +30,12 @@ export interface StartOptions {
   readonly timeoutMs?: number;
 }
 
-const answering = z.object({ pid: z.number(), directory: z.string().nullable().default(null) });
+const answering = z.object({
+  pid: z.number(),
+  directory: z.string().nullable().default(null),
+  /** Absent in the answers of the first releases. */
+  release: z.string().optional(),
+});
 type Answering = z.output<typeof answering>;
 
 const pollMs = 25;
@@ -46,6 +52,12 @@ export async function findDaemon(directory: string): Promise<Daemon | null> {
 /** The directory of the local cloud that answers at an address, whatever folder it was started in; null if none does. */
 export async function directoryAt(url: string): Promise<string | null> {
   return (await whoAnswers(url))?.directory ?? null;
+}
+
+/** True if a local cloud answers at `url` and runs another release of Quorate than this one. */
+export async function runsOtherRelease(url: string): Promise<boolean> {
+  const answer = await whoAnswers(url);
+  return answer !== null && answer.release !== release;
 }
 
 /** Starts a daemon, or finds the one that runs. Throws with the end of its log when it does not come up. */

@@ -10,6 +10,7 @@ import { renderTerminal } from "../../report/terminal/terminal.ts";
 import { findTerraform } from "../../terraform/binary.ts";
 import { RunError } from "../../workflow/run-error.ts";
 import type { ExitCode } from "../exit.ts";
+import { refuseOtherRelease } from "../local/other-release.ts";
 import { type Screen, tellDiagnostics } from "../screen.ts";
 import { stopOnSignals } from "../stop.ts";
 import { terraformRuns } from "../terraform-runs.ts";
@@ -60,6 +61,7 @@ export async function applyRequest(
   const spec = specOf(file);
   if (options.format === "json" && !options.yes && options.plan === undefined) throw unaskable;
   const reviewed = options.plan === undefined ? undefined : await readReviewedPlan(options.plan, spec.name);
+  await refuseOtherRelease(process.env);
   const binary = await findTerraform();
   const stop = stopOnSignals(screen);
   const runs = terraformRuns(binary, stop);

@@ -14,6 +14,7 @@ import { sweep } from "../../local-cloud/namespaces/sweep.ts";
 import type { ExitCode } from "../exit.ts";
 import type { Screen } from "../screen.ts";
 import { type DriverName, driverOf, drivers, findLab, type LabParts, readLab, rememberLab } from "./lab.ts";
+import { warnOfOtherRelease } from "./other-release.ts";
 import { cloudDirectory, localDirectory, variablesInShell } from "./which-cloud.ts";
 
 /** Instances that run are cut off before the cloud stops. */
@@ -53,6 +54,8 @@ export async function startLocal(
   screen.tell(
     `The local cloud ${state} at ${daemon.url} (process ${daemon.pid}); its control planes ${drivers[driverOf(parts)]}.\n`,
   );
+  // Only a warning: a shell that evaluates no variables would send its next command to Google Cloud.
+  await warnOfOtherRelease(daemon.url, screen);
   for (const [name, value] of Object.entries(daemon.environment)) screen.print(`export ${name}=${value}\n`);
   // Standard output is no terminal where a shell evaluates it: then that is done.
   if (screen.interactive) screen.tell('Point Terraform and Quorate to it with: eval "$(quorate local start)"\n');

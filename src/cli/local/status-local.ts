@@ -5,6 +5,7 @@ import { listFaults } from "../../local-cloud/faults/client.ts";
 import type { ExitCode } from "../exit.ts";
 import type { Screen } from "../screen.ts";
 import { driverOf, drivers, readLab } from "./lab.ts";
+import { warnOfOtherRelease } from "./other-release.ts";
 import { cloudDirectory, urlInShell } from "./which-cloud.ts";
 
 const journalShape = z.object({
@@ -24,6 +25,7 @@ export async function statusLocal(screen: Screen, env = process.env): Promise<Ex
     ["This shell", `uses ${shellUse(shell, daemon)}`],
   ];
   if (daemon !== null) {
+    await warnOfOtherRelease(daemon.url, screen);
     const faults = (await listFaults(directory)) ?? [];
     rows.push(
       ["Replicas", drivers[driverOf(readLab(directory))]],

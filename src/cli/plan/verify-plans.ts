@@ -14,6 +14,7 @@ import { findTerraform, type TerraformBinary } from "../../terraform/binary.ts";
 import { whyMissing } from "../../workflow/existing-cluster.ts";
 import type { VerifyOptions } from "../../workflow/verify.ts";
 import { ProgressPrinter } from "../apply/progress-printer.ts";
+import { refuseOtherRelease } from "../local/other-release.ts";
 import type { Screen } from "../screen.ts";
 import { stopOnSignals } from "../stop.ts";
 import { terraformRuns } from "../terraform-runs.ts";
@@ -22,6 +23,7 @@ import { type ClusterPlan, type ClusterPlans, planOf } from "./plan-clusters.ts"
 /** Verified plans: on refreshed state and live health, with Terraform's own plan of each first step. Changes nothing. */
 export async function verifyPlans(paths: readonly string[], screen: Screen): Promise<ClusterPlans> {
   const files = await readClusterFiles(paths);
+  await refuseOtherRelease(process.env);
   const binary = await findTerraform();
   return {
     plans: verifyInTurn(files.filter(isValid), binary, screen),

@@ -16,7 +16,7 @@ export async function recordReads(change: Change, start: StartState): Promise<re
     await bench.write(wantedFor(change.to));
     const { code, stderr } = await bench.start(commandOf(change)).ended;
     if (code !== 0) throw new Error(`${change.name} ended with ${code}:\n${stderr}`);
-    return bench.barrier.calls.filter(({ method }) => method === "GET");
+    return bench.barrier.calls.filter(({ method, path }) => method === "GET" && !path.startsWith("/local/"));
   } finally {
     await bench.close();
   }
