@@ -1,6 +1,6 @@
 import { execFile, spawn } from "node:child_process";
 import { existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
+import { basename, join } from "node:path";
 import { promisify } from "node:util";
 import * as z from "zod";
 import { clientKubeconfigs } from "../../local-cloud/namespaces/kubeconfigs.ts";
@@ -38,18 +38,26 @@ export class LabError extends Error {
   }
 }
 
+/**
+ * Returns the script that sets up real control planes. Throws LabError if this program does not run in a checkout: the package
+ * has neither the script nor `lab/`, and Node.js 20 cannot run TypeScript.
+ */
+export function requireCheckout(): string {
+  // This file is in src/cli/local, and its bundle in dist/cli. A script outside the package must never run.
+  const root = join(import.meta.dirname, basename(import.meta.dirname) === "local" ? "../../.." : "../..");
+  const script = join(root, "scripts", "ensure-lab.ts");
+  if (existsSync(script) && "typescript" in process.features && process.features.typescript) return script;
+  throw new LabError(
+    "Real control planes need a checkout of Quorate's repository, and the Node.js that it installs.",
+    "Clone the repository and run `npm ci` in it. Then run the command as root, with `CHECKOUT/node_modules/.bin/node CHECKOUT/src/cli.ts` in place of `quorate`",
+  );
+}
+
 /** Finds what instances in namespaces need; what is missing is installed and built. Throws LabError. */
 export async function findLab(screen: Screen, driver: DriverName = "namespaces"): Promise<LabParts> {
+  const script = requireCheckout();
   if (process.getuid?.() !== 0)
     throw new LabError("Only root can create namespaces, disks and networks.", "Run it as root");
-  const script = [join(import.meta.dirname, "../../.."), join(import.meta.dirname, "../..")]
-    .map((folder) => join(folder, "scripts", "ensure-lab.ts"))
-    .find((path) => existsSync(path));
-  if (script === undefined)
-    throw new LabError(
-      "Control planes in namespaces need the source code of Quorate.",
-      "Run the command in a checkout of the repository",
-    );
   const running = promisify(execFile)(process.execPath, [script, driver]);
   running.child.stderr?.on("data", (text: Buffer) => screen.tell(text.toString()));
   try {

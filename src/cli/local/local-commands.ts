@@ -29,7 +29,7 @@ export function local(root: Command, screen: Screen, finish: (code: ExitCode) =>
     .addOption(
       new Option(
         "--driver <driver>",
-        "simulated control planes, or real ones in network namespaces of this machine (needs Linux and root), " +
+        "simulated control planes, or real ones in network namespaces of this machine (needs Linux, root and a checkout of Quorate), " +
           "as plain processes or on machines with systemd and containers (default: the last driver used, otherwise simulated)",
       ).choices(["simulated", "namespaces", "machines"]),
     )

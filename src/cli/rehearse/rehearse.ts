@@ -14,7 +14,7 @@ import { headingOf } from "../../report/html/html.ts";
 import { html, type Markup } from "../../report/html/markup.ts";
 import { planSection } from "../../report/html/plan-section.ts";
 import type { ExitCode } from "../exit.ts";
-import { findLab, LabError } from "../local/lab.ts";
+import { findLab, LabError, requireCheckout } from "../local/lab.ts";
 import { type Screen, tellDiagnostics } from "../screen.ts";
 import { writePage } from "../write-page.ts";
 import { type PerformOptions, perform } from "./perform.ts";
@@ -35,6 +35,7 @@ export interface RehearseOptions extends PerformOptions {
  * time. Answers 0 when nothing was lost, nothing stale was read, workloads did their exercises and the cluster came to what the file asks for.
  */
 export async function rehearseFile(path: string, options: RehearseOptions, screen: Screen): Promise<ExitCode> {
+  requireCheckout();
   // Each by itself: two files of one cluster are a mistake anywhere else.
   const wanted = rehearsedPart(await readClusterFile(path), options);
   const from = options.from === undefined ? undefined : rehearsedPart(await readClusterFile(options.from), options);
