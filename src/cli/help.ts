@@ -72,6 +72,7 @@ export const commandHelp: Readonly<Record<string, CommandHelp>> = {
     summary: "Show the steps of a change",
     examples: [
       ["plan", "compares each file with Terraform's state"],
+      ["plan clusters/prod.yaml --new", "shows what creating it takes; needs no credentials"],
       ["plan clusters/prod.yaml --from-git main", "compares with the branch main; needs no credentials"],
       ["plan clusters/prod.yaml --verify --format json > plan.json", "saves a plan for `quorate apply --plan`"],
       ["plan clusters/prod.yaml --html plan.html", "also writes the plan as a page for browsers"],
@@ -79,7 +80,7 @@ export const commandHelp: Readonly<Record<string, CommandHelp>> = {
   },
   rehearse: {
     group: review,
-    summary: "Test a change on real control planes on this machine",
+    summary: "Test a change on real control planes (needs a checkout)",
     examples: [
       ["rehearse new.yaml --from old.yaml", "tests the change from old.yaml to new.yaml"],
       ["rehearse new.yaml --from old.yaml --fault kill-leader --during 2", "kills etcd's leader during step 2"],

@@ -82,6 +82,13 @@ export function program(screen: Screen, finish: (code: ExitCode) => void): Comma
       "Show the steps from the current state of each cluster to what its file says. This command changes nothing.",
     )
     .argument("[files...]", filesHelp)
+    .addOption(
+      new Option("--new", "plan each cluster as a new one, from its file alone; needs no credentials").conflicts([
+        "from",
+        "fromGit",
+        "verify",
+      ]),
+    )
     .option("--from <file>", "compare with this cluster file, not with Terraform's state; needs no credentials")
     .addOption(
       new Option(
@@ -155,7 +162,7 @@ export function program(screen: Screen, finish: (code: ExitCode) => void): Comma
   root
     .command("rehearse")
     .description(
-      "Test a change on real control planes on this machine, while clients write and read, and report what the clients saw. Needs Linux and root.",
+      "Test a change on real control planes on this machine, while clients write and read, and report what the clients saw. Needs Linux, root and a checkout of Quorate: the installed package cannot run it.",
     )
     .argument("<file>", "target cluster file")
     .option("--from <file>", "current cluster file (default: no cluster exists)")

@@ -63,7 +63,7 @@ export class UnreachableError extends Error {
 /** Nobody to be: no access token could be had. */
 export class CredentialsError extends Error {
   readonly code = "credentials";
-  readonly remedy = identify;
+  readonly remedy = `${identify}. A plan of a new cluster needs no credentials: \`quorate plan FILE --new\``;
 
   constructor(reason: string) {
     super(`No Google credentials: ${reason}`);

@@ -9,7 +9,10 @@ export function nextSteps(path: string, spec: ClusterSpec, github: WorkflowKind 
   const { project, region, terraform } = spec;
   const file = asArgument(path);
   const bucket = terraform.backend.kind === "gcs" ? terraform.backend.bucket : "";
-  return `Next, unless the bucket exists:
+  return `To see what creating it takes, without an account:
+  quorate plan ${file} --new
+
+Next, unless the bucket exists:
   ${createBucket(project, bucket, region)}
 
 Then:

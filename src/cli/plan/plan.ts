@@ -5,9 +5,12 @@ import type { Screen } from "../screen.ts";
 import { planFromGit } from "./compare-git.ts";
 import { paged } from "./pager.ts";
 import { type ClusterPlans, planFromFile, planFromState } from "./plan-clusters.ts";
+import { planNew } from "./plan-new.ts";
 import { type Format, printPlans } from "./print-plans.ts";
 
 export interface PlanOptions {
+  /** Plan as if no cluster existed. */
+  readonly new?: boolean;
   /** Compare with this file instead of with Terraform's state. */
   readonly from?: string;
   /** Compare with the files at this commit instead of with Terraform's state. */
@@ -37,11 +40,12 @@ export async function plan(paths: readonly string[], options: PlanOptions, scree
 
 async function plansOf(
   paths: readonly string[],
-  { from, fromGit, verify = false }: PlanOptions,
+  { new: isNew = false, from, fromGit, verify = false }: PlanOptions,
   screen: Screen,
 ): Promise<ClusterPlans> {
   // Without Terraform, planning need not load what runs it.
   if (verify) return (await import("./verify-plans.ts")).verifyPlans(paths, screen);
+  if (isNew) return planNew(paths);
   if (fromGit !== undefined) return planFromGit(paths, fromGit);
   return from === undefined ? planFromState(paths) : planFromFile(paths, from);
 }
