@@ -19,8 +19,8 @@ export function announceNewInstances(steps: readonly Step[]): Diagnostic[] {
   return [...byReason].map(([reason, names]) => ({
     severity: "warning",
     code: "Q094",
-    message: `${names.join(", ")}: replaced, because no instance can change ${reason}`,
-    remedy: "Nothing, if that is what you want: each new replica has joined before the next one leaves",
+    message: `${names.join(", ")}: must be replaced, because an instance cannot change ${reason}`,
+    remedy: "No action needed if intended: each new replica joins before the next old one is removed",
   }));
 }
 

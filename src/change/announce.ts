@@ -42,7 +42,7 @@ function twoVoters(steps: readonly Step[]): Diagnostic[] {
       severity: "warning",
       code: "Q058",
       message: `etcd has two voters ${windows.join(", and ")}: it stops if one of them fails`,
-      remedy: "Apply while both zones are healthy. You do not need to change the file",
+      remedy: "Apply while both zones are healthy. The cluster file needs no change",
     },
   ];
 }

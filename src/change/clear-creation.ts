@@ -22,7 +22,7 @@ export function clearCreation(observed: Topology, target: Topology): Proposal | 
   return {
     kind: "clear-creation",
     subject: target.settings.name,
-    title: `Delete what an interrupted creation has left${names.length > 0 ? ` of ${names.join(", ")}` : ""}`,
+    title: `Clean up after an interrupted creation${names.length > 0 ? ` of ${names.join(", ")}` : ""}`,
     before: observed,
     after,
     endpoint: { interruption: "none", reason: "no replica exists yet, and the endpoint's IP stays reserved" },

@@ -93,7 +93,7 @@ export function atLeastRevert(plan: ChangePlan, observed: Topology, drift: reado
     ({ message }): Diagnostic => ({
       severity: "warning",
       code: "Q085",
-      message: `This plan only sets back what was changed outside Quorate. The other changes are refused: ${message}`,
+      message: `This plan only reverts changes made outside Quorate. The other changes are refused: ${message}`,
       remedy: "Apply this step, then plan again",
     }),
   );

@@ -17,7 +17,7 @@ export function changePools({ current, target }: Situation): Proposal | undefine
   const back = (current.draining ?? []).filter((group) => !target.draining?.includes(group));
   const [first] = wanted.filter((pool) => groupsOf(pool).some((group) => back.includes(group)));
   if (first !== undefined)
-    return drain(current, first, target.draining ?? [], [], `Let pods run on the nodes of ${back.join(", ")} again`);
+    return drain(current, first, target.draining ?? [], [], `Uncordon the nodes of ${back.join(", ")}`);
   const added = wanted.find((pool) => existing(pool) === undefined);
   if (added !== undefined) return step(current, "add-pool", added, creating(added, there), ready("after", [added]));
   const changed = wanted.find((pool) => !isDeepStrictEqual(pool, existing(pool)));
@@ -130,7 +130,7 @@ function creating(pool: Pool, there: readonly Pool[]): string {
 }
 
 function resizing(before: Pool, after: Pool): string {
-  if (after.maxNodes) return `Let pool ${after.name} have ${sizePhrase(after)} in ${zones(after)}`;
+  if (after.maxNodes) return `Scale pool ${after.name} to ${sizePhrase(after)} in ${zones(after)}`;
   if (sizeOf(before) === sizeOf(after)) return `Change the zones of pool ${after.name} to ${zones(after)}`;
   return `Resize pool ${after.name} from ${sizeOf(before)} to ${sizePhrase(after)}`;
 }

@@ -56,7 +56,7 @@ function changedSettings(observed: Topology, after: ClusterSettings, begun: bool
 }
 
 function undone(field: string, a: unknown): string {
-  return `Set ${field} back to ${a}, or run \`quorate delete\` first: there is no replica yet, only what an interrupted creation has made`;
+  return `Set ${field} back to ${a}, or run \`quorate delete\` first: there is no replica yet, only resources left by an interrupted creation`;
 }
 
 function wayOut(field: string, a: unknown, b: unknown, instead: string | undefined): string {
@@ -95,7 +95,7 @@ function instanceChanges(before: Instance, after: Instance, only: string | undef
       before.markedForReplacement === true
         ? `${name} is marked for replacement, but is now the only ${only}`
         : `${name} is the only ${only}, and its zone, image, machine series or disk type cannot change without a new instance`,
-      `Give the ${only} another name in the file: the new one is added first, then the old one is removed`,
+      `Rename the ${only} in the file: the new one is added first, then the old one is removed`,
     );
   }
   return found;

@@ -11,7 +11,7 @@ export function revertDrift(observed: Topology, deletion = false): Proposal {
   return {
     kind: "revert-drift",
     subject: observed.settings.name,
-    title: "Set back what was changed outside Quorate",
+    title: "Revert changes made outside Quorate",
     before: observed,
     after: observed,
     endpoint: deletion
@@ -30,7 +30,7 @@ export function letsInAgain(drift: readonly ResourceChange[]): Diagnostic[] {
       {
         severity: "warning",
         code: "Q086",
-        message: `Setting back ${address} gives ${added.join(", ")} access again`,
+        message: `Reverting ${address} gives ${added.join(", ")} access again`,
         remedy: "If their access was removed on purpose, change the cluster file instead, then plan again",
       },
     ];

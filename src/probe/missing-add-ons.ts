@@ -26,13 +26,13 @@ export function missingAddOns({ steps }: ChangePlan, observed: Topology, snapsho
     (drains && draining === undefined);
   const outdated = reports.filter(isOutdated).map(({ name }) => name);
   if (names.length > 0 && outdated.length > 0) {
-    const message = `${outdated.join(", ")} cannot ${drains ? "drain nodes" : admits ? "let nodes join" : "install add-ons"} yet: the agent there is from an earlier release of Quorate`;
+    const message = `${outdated.join(", ")} cannot ${drains ? "drain nodes" : admits ? "let nodes join" : "install add-ons"} yet: the running agent is from an earlier release of Quorate`;
     return [warning(message, "Restart these instances first, one after another")];
   }
   const missing = names.filter((name) => isAddOnReady(name, reports) === false);
   const waits = steps.some(({ gates }) => gates.some(({ check }) => check === "add-ons-ready"));
   if (waits || missing.length === 0) return [];
-  const look = "`kubectl get pods --all-namespaces`, and the serial consoles of the replicas, say why";
+  const look = "Check `kubectl get pods --all-namespaces` and the replicas' serial consoles";
   return [warning(`${missing.join(", ")} is not ready in the cluster`, look)];
 }
 

@@ -11,7 +11,7 @@ export function missingCharts({ steps }: ChangePlan, observed: Topology, snapsho
   const states = chartStates(replicas, reports);
   const outdated = reports.filter(({ charts }) => charts === undefined).map(({ name }) => name);
   if (states.length > 0 && outdated.length > 0) {
-    const message = `${outdated.join(", ")} cannot install charts yet: the agent there is from an earlier release of Quorate`;
+    const message = `${outdated.join(", ")} cannot install charts yet: the running agent is from an earlier release of Quorate`;
     return [
       warning(message, "Restart these instances, one after another, once they have this release's startup script"),
     ];
@@ -19,7 +19,7 @@ export function missingCharts({ steps }: ChangePlan, observed: Topology, snapsho
   const awaited = steps.flatMap(({ gates }) =>
     gates.filter(({ check }) => check === "chart-ready").map(({ subject }) => subject),
   );
-  const remedy = "Correct the cause, in the file or in the cluster. Replicas keep trying";
+  const remedy = "Fix the cause in the cluster file or in the cluster. The installation is retried automatically";
   return states
     .filter(({ name, ready }) => ready === false && !awaited.includes(name))
     .map(({ name, reason }) => warning(`Chart ${name} is not ready: ${reason}`, remedy));

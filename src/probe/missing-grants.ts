@@ -16,7 +16,7 @@ export function missingGrants(
   const reports = (observed?.replicas ?? []).flatMap(({ name }) => snapshot?.get(name) ?? []);
   const off = has.filter((name) => !had.includes(name) || waitsForGrant(name, reports));
   if (off.length === 0) return [];
-  const message = `Off until an administrator has granted rights at Google: ${off.join(", ")}`;
+  const message = `Disabled until an administrator grants IAM permissions: ${off.join(", ")}`;
   const remedy =
     "When the cluster runs, `quorate doctor` prints the commands. A chart or a drain that needs the add-on waits for them";
   return [{ severity: "warning", code: "Q117", message, remedy }];

@@ -18,7 +18,7 @@ export function missingNodes({ steps }: ChangePlan, { pools = [] }: Topology, sn
         severity: "warning",
         code: "Q101",
         message: `${ready} of the ${size} nodes of pool ${name} are ready`,
-        remedy: "`kubectl get nodes`, and the serial consoles of the others, say why",
+        remedy: "Check `kubectl get nodes` and the missing nodes' serial consoles",
       },
     ];
   });

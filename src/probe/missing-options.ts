@@ -10,7 +10,7 @@ export function missingOptions({ steps }: ChangePlan, observed: Topology, snapsh
     .map(({ name }) => name)
     .filter((name) => snapshot.get(name)?.apiServer === undefined);
   if (outdated.length === 0) return [];
-  const message = `${outdated.join(", ")} cannot take controlPlane.apiServer yet: the agent there is from an earlier release of Quorate`;
+  const message = `${outdated.join(", ")} cannot apply controlPlane.apiServer yet: the running agent is from an earlier release of Quorate`;
   const remedy = "Restart these instances, one after another, once they have this release's startup script";
   return [{ severity: "warning", code: "Q129", message, remedy }];
 }

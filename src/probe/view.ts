@@ -61,5 +61,5 @@ export function dissent(view: View, holds: (report: StatusReport) => boolean): s
   if (reports.length < needed)
     return `${reports.length} of ${view.members.length} members report, ${needed} are needed`;
   const others = reports.filter((report) => !holds(report)).map((report) => report.name);
-  return others.length === 0 ? undefined : `not yet on ${others.join(", ")}`;
+  return others.length === 0 ? undefined : `not yet confirmed by ${others.join(", ")}`;
 }

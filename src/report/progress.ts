@@ -23,10 +23,10 @@ const DONE: Readonly<Record<Action, string>> = {
 
 /** What a run is doing, to be followed by dots or by a time. */
 export const phasePhrase: Readonly<Record<Phase, string>> = {
-  lock: "Taking the lock of the cluster",
+  lock: "Acquiring the cluster lock",
   init: "Starting Terraform",
   refresh: "Comparing Terraform's state with the cloud",
-  reports: "Reading the reports of the replicas",
+  reports: "Checking the replicas' health",
   store: "Updating Terraform's state",
   plan: "Planning with Terraform",
 };

@@ -28,7 +28,7 @@ function reporting(...said: unknown[]) {
 
 test.each<[Partial<ChartSpec>[], Partial<ChartSpec>[], string]>([
   [[], [{}], "Install chart shop 1.0.0 in web"],
-  [[{}], [{ version: "2.0.0" }], "Take chart shop from 1.0.0 to 2.0.0"],
+  [[{}], [{ version: "2.0.0" }], "Change chart shop from 1.0.0 to 2.0.0"],
   [[{}], [{ values: { a: 1 } }], "Change the values of chart shop"],
   [[{}], [{ digest: "sha256:1" }], "Change the archive of chart shop"],
   [[{}], [{ namespace: "new" }], "Remove chart shop 1.0.0 in web; install chart shop 1.0.0 in new"],
@@ -37,7 +37,7 @@ test.each<[Partial<ChartSpec>[], Partial<ChartSpec>[], string]>([
 ])("from %j to %j is one step that waits for that chart: %s", (from, to, title) => {
   const { steps } = planChange(having(...from), having(...to));
   expect(steps.map((step) => [step.title, gatesPhrase(step.gates, "after")])).toEqual([
-    [title, "chart shop is as the file asks"],
+    [title, "chart shop is up to date and ready"],
   ]);
 });
 
@@ -61,12 +61,12 @@ test("what agents of earlier releases apply has nothing of charts", () => {
 test.each<[string[], unknown[], string | undefined]>([
   [["shop"], [{ shop: null }, { shop: null, other: "broken" }], undefined],
   [["shop"], [{ shop: null }, { shop: "helm pull: refused" }], "helm pull: refused"],
-  [["shop"], [{ shop: null }, {}], "not yet on prod-c"],
-  [["shop"], [{ shop: "::error::forged" }], "not yet on prod-b"],
+  [["shop"], [{ shop: null }, {}], "not yet reported by prod-c"],
+  [["shop"], [{ shop: "::error::forged" }], "not yet reported by prod-b"],
   [["shop"], [{ shop: "not yet" }, undefined], "prod-c installs charts only after its next restart"],
   [["shop"], [], "no replica reporting yet"],
   [[], [{}, { shop: "helm uninstall: failed" }], "helm uninstall: failed"],
-  [[], [{}, null], "not yet on prod-c"],
+  [[], [{}, null], "not yet reported by prod-c"],
   [[], [{}, {}], undefined],
 ])("the gate of a chart, where %j are wanted and replicas say %j: %s", (charts, said, reason) => {
   const servers = ["prod-b", "prod-c"];

@@ -53,7 +53,7 @@ test("C2, R8: other bounds keep the nodes, and no size is among the reviewed cha
   expect(story(usual, wanted)).toEqual([
     "Update cluster-autoscaler",
     "  after add-ons-ready prod-b",
-    `Let pool web have 4 to 8 nodes in ${b}, ${c}`,
+    `Scale pool web to 4 to 8 nodes in ${b}, ${c}`,
   ]);
   expect(JSON.stringify(resourceChanges(synth(settings, usual), synth(settings, wanted)))).not.toContain("target_size");
   expect(lostNodes(wanted, usual)).toEqual([]);

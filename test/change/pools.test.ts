@@ -48,7 +48,7 @@ describe("C2: pools of nodes", () => {
     expect(back.steps.map(({ title }) => title)).toEqual([
       "Drain the nodes of general-b, general-c, general-d, one after another",
       "Delete pool general with its 3 nodes",
-      "Let no more nodes join",
+      "Stop new nodes from joining",
     ]);
     const { draining, ...rest } = back.steps.at(-1)?.after ?? bare;
     expect(rest).toEqual(bare);
@@ -168,7 +168,7 @@ describe("C2: pools of nodes", () => {
       expect(steps(added ?? null, old)).toEqual(back);
       const returning = planChange(drained ?? null, old).steps;
       expect(returning.map(({ title }) => title)).toEqual([
-        "Let pods run on the nodes of general-b, general-c, general-d again",
+        "Uncordon the nodes of general-b, general-c, general-d",
         "Drain the nodes of general-2-b, general-2-c, general-2-d, one after another",
         "Delete pool general-2 with its 3 nodes",
       ]);
@@ -216,7 +216,7 @@ test("C2: a group that is being drained stays so when another one follows", () =
 test("C2: of two groups that are being drained, only the one that is wanted again takes pods again", () => {
   const begun = { ...cluster("b", pool("general"), pool("old", 1)), draining: ["general-b", "old-b"] };
   expect(planChange(begun, cluster("b", pool("general"))).steps[0]).toMatchObject({
-    title: "Let pods run on the nodes of general-b again",
+    title: "Uncordon the nodes of general-b",
     after: { draining: ["old-b"] },
   });
 });

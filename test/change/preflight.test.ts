@@ -137,7 +137,7 @@ describe("what a replica cannot become is refused", () => {
       {
         code: "Q056",
         message: expect.stringContaining("prod-b is the only replica, and its zone"),
-        remedy: expect.stringContaining("another name"),
+        remedy: expect.stringContaining("Rename"),
       },
     ]);
   });

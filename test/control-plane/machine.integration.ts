@@ -137,7 +137,7 @@ const service = "http://web.default.svc.cluster.local.";
       await lab.until("the shop is open", async () => (await home()) === old);
       const bigger = { ...wanted, pools: { general: 1 }, nodesMachineType: "e2-standard-8" };
       const run = lab.start("apply", await lab.bench.write(bigger));
-      await run.until("the pod is named", () => /default\/shop-\S+ may not be evicted/.exec(run.output) ?? undefined);
+      await run.until("the pod is named", () => /default\/shop-\S+ cannot be evicted/.exec(run.output) ?? undefined);
       expect(await poolNodes()).toContain(old);
       await kubectl("delete", "poddisruptionbudget", "shop");
       expect(await run.ended).toMatchObject({ code: 0 });

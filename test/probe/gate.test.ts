@@ -66,8 +66,8 @@ test("etcd-servers holds when the API server runs with exactly the nodes that it
       },
     );
   expect(known("etcd-c.c", "etcd-b.b")).toBeUndefined();
-  expect(known("etcd-b.b")).toMatch(/still runs with the etcd nodes etcd-b\.b$/);
-  expect(known("etcd-b.b", "etcd-c.c", "etcd-d.d")).toMatch(/still runs/);
+  expect(known("etcd-b.b")).toMatch(/still uses the old etcd endpoints \(etcd-b\.b\)$/);
+  expect(known("etcd-b.b", "etcd-c.c", "etcd-d.d")).toMatch(/still uses/);
 });
 
 test("add-ons-ready holds when all add-ons that the subject is told of are there and ready (C3)", () => {
@@ -100,7 +100,7 @@ describe("etcd-healthy", () => {
     ["an API server is not ready", { c: { apiReady: false } }, /c not healthy/],
     ["a member has lost its membership", { c: { role: "none" } }, /c not healthy/],
     ["etcd has an unknown member", { b: { voters: [...voters, "x"] } }, /unknown members: x/],
-    ["a learner is there", { b: { learners: ["d"] } }, /d still learning/],
+    ["a learner is there", { b: { learners: ["d"] } }, /d not yet promoted from learner/],
     ["an alarm is raised", { d: { alarms: ["NOSPACE"] } }, /NOSPACE on d/],
     ["nobody leads", { b: { role: "follower" } }, /no leader/],
     ["two call themselves leader", { c: { role: "leader" } }, /more than one/],
@@ -131,7 +131,7 @@ describe("member-votes", () => {
     ["it is silent", { d: null }, /not reporting/],
     ["it is a learner", { d: { role: "learner" } }, /learner/],
     ["it has not joined", { d: { role: "none" } }, /not joined/],
-    ["another does not count it", { c: { voters: ["b", "c"] } }, /not yet on c/],
+    ["another does not count it", { c: { voters: ["b", "c"] } }, /not yet confirmed by c/],
     ["it is alone in saying so", { b: null, c: null }, /1 of 3 members report, 2 are needed/],
   ])("does not hold when %s", (_, changes, reason) => {
     expect(asked("member-votes", "d", changes)).toMatch(reason);
@@ -147,9 +147,9 @@ describe("member-absent", () => {
   });
 
   test("does not hold while any of them still counts the subject, as voter or learner", () => {
-    expect(asked("member-absent", "d", { b: without }, staying)).toMatch(/not yet on c/);
+    expect(asked("member-absent", "d", { b: without }, staying)).toMatch(/not yet confirmed by c/);
     const learning = { voters: staying, learners: ["d"] };
-    expect(asked("member-absent", "d", { b: learning, c: without }, staying)).toMatch(/not yet on b/);
+    expect(asked("member-absent", "d", { b: learning, c: without }, staying)).toMatch(/not yet confirmed by b/);
   });
 
   test("does not hold on one report of two", () => {
@@ -196,9 +196,11 @@ test("C2: nodes-drained holds when the replica that drains the group's nodes say
   expect(known({ b: { draining: {} }, c: draining(0) })).toBeUndefined();
   expect(known({ b: draining(0), c: draining(1) })).toBe("1 node has pods");
   expect(known({ b: draining(2, "shop/web-1", "shop/web-2") })).toBe(
-    "2 nodes have pods; shop/web-1, shop/web-2 may not be evicted, or do not end",
+    "2 nodes have pods; shop/web-1, shop/web-2 cannot be evicted or did not terminate",
   );
-  expect(known({ b: { draining: { "other-b": { nodes: 0, pods: [] } } }, c: {} })).toBe("no replica drains them yet");
+  expect(known({ b: { draining: { "other-b": { nodes: 0, pods: [] } } }, c: {} })).toBe(
+    "the drain has not started yet",
+  );
 });
 
 test("B1: those who serve are asked about nodes, also where etcd runs elsewhere", () => {

@@ -35,7 +35,7 @@ describe("R8: what was changed by hand is set back by a step that was reviewed, 
       const { code, stdout, stderr } = await verified();
       expect(stderr).not.toMatch(/error|warning/i);
       expect(code).toBe(2);
-      expect(stdout).toContain("Set back what was changed outside Quorate");
+      expect(stdout).toContain("Revert changes made outside Quorate");
       expect(stdout).toMatch(/block-project-ssh-keys.*"FALSE" -> "TRUE"/);
       expect(stdout).toMatch(/ssh-keys.*\(not shown\)/);
       expect(stdout).not.toContain("AAAA");
@@ -62,7 +62,7 @@ describe("R8: what was changed by hand is set back by a step that was reviewed, 
     "once accepted, it is set back first, and then the change is made",
     async () => {
       const said = await bench.apply({ zones: "bcd" });
-      expect(said).toContain("Set back what was changed outside Quorate");
+      expect(said).toContain("Revert changes made outside Quorate");
       expect(await restOf(bench.cloud)).toEqual(expectedRest("bcd"));
       expect((await ask(bench.cloud, firewall))["name"]).toBe("life-etcd-peers");
       expect((await ask(bench.cloud, clients))["name"]).toBe("life-api");

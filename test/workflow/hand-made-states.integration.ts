@@ -73,7 +73,7 @@ describe("R7, R11: states that somebody has made by hand", () => {
     [
       "a resource under another address",
       (state) => Object.assign(instanceOf(state, "life-c").resource, { name: "replica_life-x" }),
-      /\[drift\][\s\S]*replica_life-x does not exist, and should/,
+      /\[drift\][\s\S]*replica_life-x is missing/,
     ],
     [
       "a state of a newer format",

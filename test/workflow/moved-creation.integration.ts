@@ -54,7 +54,7 @@ describe("R9, R11: GCE has no machines for the first replica of a new cluster", 
       const { digest, steps } = JSON.parse(verified.stdout);
       expect([verified.code, JSON.parse(stored.stdout).digest]).toEqual([2, digest]);
       expect(steps.map(({ title }: { readonly title: string }) => title).slice(0, 2)).toEqual([
-        "Delete what an interrupted creation has left of life-b",
+        "Clean up after an interrupted creation of life-b",
         "Create the cluster with its first replica life-c in europe-west1-c",
       ]);
       const touched = steps[0].changes.map((change: { readonly address: string }) => change.address);

@@ -80,7 +80,7 @@ function close(situation: Situation<SelfClosing>, { name }: Instance, way: Way):
   if (endpoint.closed.includes(name) || others.length === 0) return undefined;
   const step = drainStep(
     situation,
-    { name, others, title: `Close ${name} to ${way.balancer}` },
+    { name, others, title: `Stop traffic from ${way.balancer} to ${name}` },
     { ...endpoint, closed: sorted([...endpoint.closed, name]) },
   );
   const known = takingOver(situation, others).map(
@@ -100,7 +100,7 @@ function rescue(situation: Situation<SelfClosing>, way: Way, leaves?: Instance):
 function open(current: Topology<SelfClosing>, names: readonly string[], way: Way): Proposal | undefined {
   if (names.length === 0) return undefined;
   const closed = current.endpoint.closed.filter((name) => !names.includes(name));
-  return attachStep(current, names, `Open ${names.join(", ")} to ${way.balancer} again`, {
+  return attachStep(current, names, `Resume traffic from ${way.balancer} to ${names.join(", ")}`, {
     ...current.endpoint,
     closed,
   });
@@ -120,7 +120,7 @@ function listOfServers(before: Topology<SelfClosing> | null, after: Topology<Sel
   const missing = (has ?? []).filter((name) => !had?.includes(name));
   const gone = (had ?? []).filter((name) => !has?.includes(name));
   if (missing.length + gone.length === 0) return [];
-  const needs = missing.length > 0 ? `needs ${missing.join(", ")} in its list` : "";
+  const needs = missing.length > 0 ? `needs ${missing.join(", ")} in its backend list` : "";
   const drops = gone.length > 0 ? `no longer needs ${gone.join(", ")}` : "";
   return [
     {
@@ -129,7 +129,7 @@ function listOfServers(before: Topology<SelfClosing> | null, after: Topology<Sel
       message: `Your load balancer ${[needs, drops].filter((part) => part !== "").join(", and ")}`,
       remedy:
         missing.length > 0
-          ? "Add them before you apply: `quorate balancer-config` prints the configuration. It sends them nothing before they are ready"
+          ? "Add them before you apply: `quorate balancer-config` prints the configuration. They get no traffic until they are ready"
           : "Remove them after the apply",
     },
   ];

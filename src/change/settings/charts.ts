@@ -8,7 +8,7 @@ export function chartParts(before: Topology, after: Topology): string[] {
     const { name, chart } = change;
     if (change.does !== "upgrade") return `${change.does} chart ${name} ${chart.version} in ${chart.namespace}`;
     const { was } = change;
-    if (was.version !== chart.version) return `take chart ${name} from ${was.version} to ${chart.version}`;
+    if (was.version !== chart.version) return `change chart ${name} from ${was.version} to ${chart.version}`;
     const sameArchive = was.digest === chart.digest && was.chart === chart.chart;
     return `change the ${sameArchive ? "values" : "archive"} of chart ${name}`;
   });

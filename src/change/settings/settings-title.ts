@@ -29,7 +29,7 @@ function accessParts(before: Topology, after: Topology): string[] {
   const [was, is] = [clientRanges(before.settings), clientRanges(after.settings)];
   const [added, removed] = [newRanges(is, was), newRanges(was, is)];
   if (added.length + removed.length === 0) {
-    return was.join() === is.join() ? [] : ["write the API's allowed ranges in another way"];
+    return was.join() === is.join() ? [] : ["rewrite the API's allowed ranges without changing access"];
   }
   return [
     ...(added.length === 0 ? [] : [`let ${rangeList(added)} reach the API`]),
@@ -58,8 +58,8 @@ function egressPart({ settings: was }: Topology, { settings: is }: Topology): st
 
 /** What the add-on is for, which nobody has asked for by its name. */
 const inWords: Readonly<Record<string, string>> = {
-  [`install ${admission}`]: "let nodes of pools join",
-  [`remove ${admission}`]: "let no more nodes join",
+  [`install ${admission}`]: "allow worker nodes to join",
+  [`remove ${admission}`]: "stop new nodes from joining",
   [`update ${admission}`]: "update which nodes may join",
   [`remove ${noBalancers}`]: "let Services have load balancers again",
 };

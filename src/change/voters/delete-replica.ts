@@ -37,5 +37,5 @@ function titleFor(current: Topology, fleet: Fleet, name: string): string {
   const left = current.orphans.find((orphan) => orphan.name === name);
   return left
     ? `Delete what is left of ${name}: its ${fleet.votes ? "data disk and its address" : "address"}`
-    : `Forget ${name}, which no longer exists`;
+    : `Remove the references to ${name}, which no longer exists`;
 }

@@ -18,7 +18,7 @@ export function bringBack(names: readonly string[]): string {
 /** The same for those of any fleet: who does not vote has no data to lose. */
 export function revive({ votes }: Fleet, names: readonly string[]): string {
   if (votes) return bringBack(names);
-  return `Start or reset the instance of ${names.join(" or ")}. If it is lost, delete it, then run \`quorate apply\`: the new one finds everything in etcd`;
+  return `Start or reset the instance of ${names.join(" or ")}. If it is lost, delete it, then run \`quorate apply\`: the cluster's data is safe in etcd`;
 }
 
 /** A stopped replica may be all that is in the way of a quorum, without which living ones do not look healthy either. */

@@ -94,19 +94,19 @@ function finishesFirst(name: string): Diagnostic {
     severity: "warning",
     code: "Q059",
     message: `${name} is the only member left: this plan finishes the removal of the others, and does not replace it again`,
-    remedy: `To replace it, give it another name in the file: the new one is added first, then ${name} is removed`,
+    remedy: `To replace it, rename it in the file: the new one is added first, then ${name} is removed`,
   };
 }
 
 /** Why the only one of its fleet is not removed first. */
 export function refusalOfOnly(fleet: Fleet, observed: Topology, name: string, health: Health): Refusal {
-  const loss = fleet.votes ? "lose the cluster's data" : "leave nobody to serve the API";
+  const loss = fleet.votes ? "lose the cluster's data" : "leave no API server";
   const more = fleet.votes ? `two ${fleet.noun}s` : `another ${fleet.noun}`;
   return refusal(
     "Q056",
     `${name} is the only ${fleet.noun}: removing it first would ${loss}`,
     isHealthy(health, name, fleet.of(observed))
-      ? `Add ${more} with \`quorate add${fleet.serves ? "" : " --etcd"}\`, apply, and then replace it; or give the ${fleet.noun} another name in the file: the new one is added first, then ${name} is removed`
+      ? `Add ${more} with \`quorate add${fleet.serves ? "" : " --etcd"}\`, apply, and then replace it; or rename the ${fleet.noun} in the file: the new one is added first, then ${name} is removed`
       : revive(fleet, [name]),
   );
 }
@@ -124,7 +124,7 @@ export function refusalToReplace({ subject: name, before }: Proposal, health: He
     return refusal(
       "Q053",
       `${name} cannot be replaced: etcd has lost quorum (${healthy.length} of ${members.length} voters are healthy), so it can neither add nor remove a member`,
-      `Run \`quorate status\`, and start or reset the instances that do not report, until ${quorum(members.length)} vote. Without a quorum, running replicas also look unhealthy. If the disks are lost, create a new cluster: this one cannot be restored yet`,
+      `Run \`quorate status\`, and start or reset the instances that do not report, until ${quorum(members.length)} voters are healthy. Without a quorum, running replicas also look unhealthy. If the disks are lost, create a new cluster: this one cannot be restored yet`,
     );
   }
   if (down.length === 0 || others.length - down.length >= quorum(others.length)) return undefined;

@@ -87,7 +87,7 @@ export function mendOptions(situation: Situation, fleet: Fleet): Proposal | unde
   if (down === undefined) return undefined;
   return {
     ...updateReplica(situation, fleet, down, down.machineType),
-    endpoint: { interruption: "none", reason: "the replica does not serve the API now" },
+    endpoint: { interruption: "none", reason: "the replica is not serving the API" },
     gates: [{ when: "after", check: "api-ready", subject: down.name }],
   };
 }
@@ -96,9 +96,7 @@ export function mendOptions(situation: Situation, fleet: Fleet): Proposal | unde
 function changes({ target }: Situation, fleet: Fleet, { name, machineType, apiServer }: Instance): string {
   const wanted = named(target, fleet, name);
   if (wanted.machineType !== machineType) return `Changing the machine type of ${name}`;
-  return wanted.apiServer === apiServer
-    ? `Telling ${name} of other etcd nodes`
-    : `Giving ${name} other API server options`;
+  return wanted.apiServer === apiServer ? `Updating ${name}'s etcd endpoints` : `Updating ${name}'s API server options`;
 }
 
 function refusalToRestart(situation: Situation, fleet: Fleet, name: string): Refusal {
@@ -108,7 +106,7 @@ function refusalToRestart(situation: Situation, fleet: Fleet, name: string): Ref
   const decides = healthyMembers(situation).length >= quorum(members.length);
   const reason = fleet.votes
     ? `the others would not be a quorum of ${members.length} voters`
-    : "nobody would serve the API";
+    : "no API server would remain";
   const remedy = decides ? `Replace ${names} first with \`quorate replace\`, or repair it` : bringBack(down);
   const failed = optionsWork(situation, fleet, named(situation.current, fleet, name)).find(({ subject }) =>
     down.includes(subject),
@@ -154,7 +152,7 @@ function updateReplica(
     after: changedAll(current, (each) => (each.name === name ? updated : each)),
     endpoint:
       !safe && !fleet.votes && isIdle(situation, replica)
-        ? { interruption: "none", reason: "the replica does not serve the API now" }
+        ? { interruption: "none", reason: "the replica is not serving the API" }
         : effect(situation, fleet, replica, safe),
     gates: [...optionsWork(situation, fleet, replica), ...runsAgain(situation, fleet, name)],
   };
@@ -166,8 +164,8 @@ function titleFor(
 ): string {
   if (!running) return `Start ${name}, which is stopped`;
   return was === machineType
-    ? `Restart the API server of ${name} with ${had === apiServer ? "the etcd nodes that there are now" : "other options"}`
-    : `Restart ${name} as ${machineType} (it is ${was})${had === apiServer ? "" : ", with other API server options"}`;
+    ? `Restart the API server of ${name} with ${had === apiServer ? "the new etcd endpoints" : "new options"}`
+    : `Restart ${name} as ${machineType} (it is ${was})${had === apiServer ? "" : ", with new API server options"}`;
 }
 
 /**
@@ -192,12 +190,10 @@ function runsAgain(situation: Situation, fleet: Fleet, name: string): Gate[] {
 
 function effect({ current, target }: Situation, fleet: Fleet, replica: Instance, safe: boolean): EndpointEffect {
   if (safe && fleet.serves) return endpointSteps(current).whileDown(current.endpoint, replica);
-  if (safe) return { interruption: "none", reason: "the other etcd nodes are a quorum" };
+  if (safe) return { interruption: "none", reason: "the other etcd nodes keep quorum" };
   const { name } = replica;
   if (fleet.votes && named(target, fleet, name).machineType === replica.machineType)
     return { interruption: "outage", reason: `the API server of ${name} restarts while clients use it` };
-  const reason = fleet.votes
-    ? `etcd has no quorum while ${name} restarts`
-    : `nobody serves the API while ${name} restarts`;
+  const reason = fleet.votes ? `etcd has no quorum while ${name} restarts` : `the API is down while ${name} restarts`;
   return { interruption: "outage", reason };
 }

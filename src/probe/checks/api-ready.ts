@@ -10,6 +10,6 @@ export function apiReady(subject: string, { snapshot, apiServers }: View): strin
   if (!report.apiReady) return `the API server of ${subject} is not ready${hint}`;
   if ((report.apiServer ?? null) === announced) return undefined;
   return report.apiServer === undefined
-    ? `${subject} takes options for its API server only after its next restart`
-    : `the API server of ${subject} still runs with other options`;
+    ? `${subject} applies API server options only after its next restart`
+    : `the API server of ${subject} still runs with the old options`;
 }

@@ -8,7 +8,7 @@ export function balancersGone(_: string, view: View): string | undefined {
   );
   if (reports.length === 0) return "no replica reporting yet";
   const left = sorted(reports.flatMap(({ balancers }) => balancers ?? []));
-  if (left.length > 0) return `still there: ${left.join(", ")}`;
+  if (left.length > 0) return `not deleted yet: ${left.join(", ")}`;
   const behind = reports.filter(({ balancers }) => balancers === null).map(({ name }) => name);
-  return behind.length === 0 ? undefined : `not yet on ${behind.join(", ")}`;
+  return behind.length === 0 ? undefined : `waiting for ${behind.join(", ")} to block new load balancers`;
 }

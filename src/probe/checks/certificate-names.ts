@@ -6,7 +6,7 @@ export function certificateNames(subject: string, { extraSans, internalAddress, 
   if (report === undefined) return `${subject} not reporting yet`;
   // What runs on a replica is of the release that it has booted with.
   const { extraSans: served } = report;
-  if (served === undefined) return `${subject} gets another certificate only after its next restart`;
+  if (served === undefined) return `${subject} gets a new certificate only after its next restart`;
   const missing = extraSans.filter((name) => !served.includes(name));
   if (internalAddress && served.every((name) => extraSans.includes(name))) missing.push("the internal address");
   return missing.length === 0 ? undefined : `the certificate of ${subject} is not valid for ${missing.join(", ")} yet`;

@@ -13,5 +13,5 @@ export function chartReady(name: string, view: View): string | undefined {
   const outdated = reports.find(({ charts }) => charts === undefined);
   if (outdated !== undefined) return `${outdated.name} installs charts only after its next restart`;
   const [reason] = behind.flatMap((report) => saidOfChart(report, name) ?? []);
-  return reason ?? `not yet on ${behind.map((report) => report.name).join(", ")}`;
+  return reason ?? `not yet reported by ${behind.map((report) => report.name).join(", ")}`;
 }

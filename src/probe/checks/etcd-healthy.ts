@@ -12,11 +12,11 @@ export function etcdHealthy(subject: string, view: View): string | undefined {
   const unknown = seen(reports).filter((name) => !view.members.includes(name) && name !== subject);
   if (unknown.length > 0) return `etcd has unknown members: ${unknown.join(", ")}`;
   const learners = reports.flatMap((report) => report.learners).filter((name) => name !== subject);
-  if (learners.length > 0) return `${learners.join(", ")} still learning`;
+  if (learners.length > 0) return `${learners.join(", ")} not yet promoted from learner`;
   const alarms = reports.flatMap((report) => report.alarms.map((alarm) => `${alarm} on ${report.name}`));
   if (alarms.length > 0) return `alarms: ${alarms.join(", ")}`;
   const leaders = reports.filter((report) => report.role === "leader");
-  if (leaders.length > 1) return "more than one replica calls itself leader";
+  if (leaders.length > 1) return "more than one replica claims to be the leader";
   const elsewhere = view.snapshot.get(subject)?.role === "leader";
   return leaders.length === 1 || elsewhere ? undefined : "no leader";
 }

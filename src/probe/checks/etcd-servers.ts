@@ -7,5 +7,5 @@ export function etcdServers(subject: string, { etcdServers: announced, snapshot 
   const wanted = announced.get(subject);
   const known = report.etcdServers ?? [];
   if (wanted === undefined || known.toSorted().join() === wanted.toSorted().join()) return undefined;
-  return `the API server of ${subject} still runs with the etcd nodes ${known.join(", ") || "of before"}`;
+  return `the API server of ${subject} still uses the old etcd endpoints${known.length > 0 ? ` (${known.join(", ")})` : ""}`;
 }

@@ -5,8 +5,8 @@ export function nodesDrained(subject: string, { snapshot }: View): string | unde
   const reports = [...snapshot.values()];
   // Where two report, one of them had the turn before.
   const [known] = reports.flatMap(({ draining }) => draining?.[subject] ?? []).sort((a, b) => b.nodes - a.nodes);
-  if (known === undefined) return "no replica drains them yet";
+  if (known === undefined) return "the drain has not started yet";
   if (known.nodes === 0) return undefined;
   const nodes = `${known.nodes} ${known.nodes === 1 ? "node has" : "nodes have"} pods`;
-  return known.pods.length === 0 ? nodes : `${nodes}; ${known.pods.join(", ")} may not be evicted, or do not end`;
+  return known.pods.length === 0 ? nodes : `${nodes}; ${known.pods.join(", ")} cannot be evicted or did not terminate`;
 }

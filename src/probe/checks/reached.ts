@@ -5,6 +5,6 @@ export function reached(subject: string, { snapshot }: View): string | undefined
   const report = snapshot.get(subject);
   if (report === undefined) return `${subject} not reporting yet`;
   return report.reached === false
-    ? `the load balancer does not reach ${subject}; if it is your own, check its list`
+    ? `the load balancer does not reach ${subject}; if you manage it, check its backend list`
     : undefined;
 }

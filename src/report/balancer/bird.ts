@@ -8,12 +8,12 @@ import { addressOf } from "./keepalived.ts";
 export function bird({ cluster, host }: Balancer): string {
   const address = addressOf(host);
   return `# The address of cluster ${cluster}'s API, on each of several machines that run HAProxy, nginx or Envoy.
-# Whoever has it on the interface "api" gets clients: let the service of the balancer put it there, and take it away when it ends.
+# A machine with this address on the interface "api" gets traffic. Let the load balancer's systemd unit add and remove it:
 #   ExecStartPre=+-/sbin/ip link add api type dummy
 #   ExecStartPre=+/sbin/ip link set api up
 #   ExecStartPost=+/sbin/ip address replace ${address}/32 dev api
 #   ExecStopPost=+/sbin/ip address delete ${address}/32 dev api
-# Not the address that all of them have.
+# The router ID must be unique, so it cannot be the shared address.
 router id from "eth0";
 log stderr { warning, error, fatal };
 
@@ -24,7 +24,7 @@ protocol device {
 protocol kernel {
     ipv4 {
         import none;
-        # As many ways as there are machines.
+        # One ECMP route for each machine.
         export where source = RTS_OSPF;
     };
     merge paths on;
@@ -34,7 +34,7 @@ protocol ospf v2 {
     ecmp on;
     ipv4;
     area 0 {
-        # The address itself: nobody else is there.
+        # The shared address: no OSPF neighbours on this interface.
         interface "api" {
             stub;
         };

@@ -68,5 +68,5 @@ export function envoy({ cluster, port, servers }: Balancer): string {
       ],
     },
   };
-  return `# The API of cluster ${cluster}. TLS goes through untouched.\n${stringify(document)}`;
+  return `# The API of cluster ${cluster}. TLS is passed through.\n${stringify(document)}`;
 }

@@ -2,16 +2,16 @@ import type { Balancer } from "./balancer.ts";
 
 /** `haproxy.cfg` for HAProxy 2.4 or newer. */
 export function haproxy({ cluster, port, listen = "", servers }: Balancer): string {
-  return `# The API of cluster ${cluster}. TLS goes through untouched.
+  return `# The API of cluster ${cluster}. TLS is passed through.
 defaults
     mode tcp
     timeout connect 2s
-    # Long enough for an idle \`kubectl exec\`. Connections to whoever is gone end by keepalive.
+    # Long enough for an idle \`kubectl exec\`. TCP keepalive closes connections to dead peers.
     timeout client 4h
     timeout server 4h
     option clitcpka
     option srvtcpka
-    # A replica that refuses a connection is leaving: another one takes it.
+    # A draining replica refuses connections: retry on another one.
     retries 3
     option redispatch 1
 

@@ -2,8 +2,8 @@ import type { Balancer } from "./balancer.ts";
 
 /** `nginx.conf` for nginx with its stream module. */
 export function nginx({ cluster, port, listen, servers }: Balancer): string {
-  return `# The API of cluster ${cluster}. TLS goes through untouched.
-# nginx has no health checks of its own: it finds out by a connection that fails. It reads DNS names only when it starts or reloads.
+  return `# The API of cluster ${cluster}. TLS is passed through.
+# nginx has only passive health checks. It resolves DNS names only when it starts or reloads.
 include /etc/nginx/modules-enabled/*.conf;
 
 events {
@@ -19,7 +19,7 @@ ${servers.map(({ host }) => `        server ${host}:${port} max_fails=1 fail_tim
         listen ${listen === undefined ? "" : `${listen}:`}${port} so_keepalive=30s:5s:3;
         proxy_pass replicas;
         proxy_connect_timeout 2s;
-        # Long enough for an idle \`kubectl exec\`. Connections to whoever is gone end by keepalive.
+        # Long enough for an idle \`kubectl exec\`. TCP keepalive closes connections to dead peers.
         proxy_timeout 4h;
         proxy_socket_keepalive on;
     }

@@ -118,7 +118,7 @@ function jsonLines(pair: Pair, frame: Frame, sign: Sign): readonly DiffLine[] {
     return [{ sign, depth: frame.depth, text }];
   }
   if (sign === "~" && !isChanged(decoded)) {
-    const text = `${frame.prefix}jsonencode(…) # only its white space or the order of its keys changes`;
+    const text = `${frame.prefix}jsonencode(…) # only whitespace or key order changes`;
     return [{ sign, depth: frame.depth, text }];
   }
   return [

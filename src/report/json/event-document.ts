@@ -26,7 +26,7 @@ const events = z.discriminatedUnion("event", [
     formatVersion: z
       .string()
       .regex(/^1\.\d+$/)
-      .describe("1.0. The second number grows if something is added. The first grows only if readers have to change."),
+      .describe("1.0. Additions raise the minor version, breaking changes the major version."),
     cluster: z.string(),
     project: z.string(),
     cloud: z.string().describe("Google Cloud, or a local one."),
@@ -56,7 +56,11 @@ const events = z.discriminatedUnion("event", [
   z.object({ event: z.literal("resource-progress"), ...resource, elapsedSeconds: seconds }),
   z.object({ event: z.literal("resource-finished"), ...resource, elapsedSeconds: seconds }),
   z
-    .object({ event: z.literal("gate-waiting"), ...gate, reason: z.string().describe("What is missing still.") })
+    .object({
+      event: z.literal("gate-waiting"),
+      ...gate,
+      reason: z.string().describe("Why the gate has not passed yet."),
+    })
     .describe("Repeats while the run waits."),
   z.object({ event: z.literal("gate-passed"), ...gate }),
   z.object({ event: z.literal("step-finished"), id: z.int().min(1), seconds }),

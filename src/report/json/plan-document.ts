@@ -9,7 +9,7 @@ export const formatVersion = "2.0";
 const format = z
   .string()
   .regex(/^2\.\d+$/)
-  .describe("2.0. The second number grows if something is added. The first grows only if readers have to change.");
+  .describe("2.0. Additions raise the minor version, breaking changes the major version.");
 
 const address = z.discriminatedUnion("on", [
   z.object({ on: z.literal("none") }),
@@ -57,7 +57,7 @@ const etcdState = z
     tolerates: count.describe("Voters that may fail at the same time without losing quorum."),
     healthy: count.nullable().describe("Healthy voters; null if health was not checked."),
   })
-  .meta({ id: "etcdState", description: "etcd's arithmetic at one moment." });
+  .meta({ id: "etcdState", description: "etcd's quorum and fault tolerance at one moment." });
 
 const attributes = z.record(z.string(), z.unknown());
 
@@ -93,14 +93,16 @@ const step = z
       .describe("Digest of the plan from this step on. An apply that was stopped before this step continues with it."),
     before: topology,
     after: topology,
-    etcd: z.object({ before: etcdState, after: etcdState }).describe("etcd's arithmetic at both ends of the step."),
+    etcd: z
+      .object({ before: etcdState, after: etcdState })
+      .describe("etcd's quorum and fault tolerance before and after the step."),
     endpoint: z
       .object({ interruption: z.enum(["none", "brief", "outage"]), reason: z.string() })
       .describe("What clients of the API endpoint notice: nothing, seconds, or an outage as long as the step."),
     changes: z.array(change).describe("What the step does to each resource."),
     gates: z.array(gate).describe("What must be true of the live cluster around the step."),
   })
-  .meta({ id: "step", description: "The way from one topology to the next." });
+  .meta({ id: "step", description: "One transition between two topologies." });
 
 /** One plan as JSON: a public contract to which later versions only add. */
 export const planDocument = z
@@ -110,13 +112,13 @@ export const planDocument = z
     digest: z
       .string()
       .describe(
-        "sha256:… over the steps, the project, the place of the state and the provider's version; the same change always has the same digest.",
+        "sha256:… over the steps, the project, the state's location and the provider's version; the same change always has the same digest.",
       ),
     stack: z
       .string()
       .regex(/^sha256:[0-9a-f]{64}$/)
       .describe(
-        "The digest that a plan without steps would have: of the project, the place of the state and the provider's version.",
+        "The digest that a plan without steps would have: of the project, the state's location and the provider's version.",
       ),
     basis: z
       .enum(["spec", "state", "verified"])
@@ -137,7 +139,7 @@ export const planDocument = z
           .describe("For each zone with a replica: what losing all of that zone does."),
       })
       .nullable()
-      .describe("How the cluster stands at the end; null if it does not exist then."),
+      .describe("The cluster's fault tolerance after the plan; null if it does not exist then."),
     diagnostics: z.array(diagnosticDocument).describe("Findings; an error means that the change is refused."),
   })
   .meta({ id: "plan", description: "The plan for one cluster." });

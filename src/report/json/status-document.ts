@@ -12,23 +12,23 @@ const replica = z
     health: z
       .enum(["healthy", "unhealthy", "unknown"])
       .describe(
-        "healthy: its member votes, its API is ready, as far as it has them, and it raises no alarm. unknown: it does not report.",
+        "healthy: its etcd member (if any) votes and has no alarm, and its API server (if any) is ready. unknown: it does not report.",
       ),
     role: z
       .enum(["leader", "follower", "learner", "none"])
       .nullable()
-      .describe("Of its etcd member. This and what follows is null if the replica does not report it."),
+      .describe("Role of its etcd member. This and the following fields are null if the replica does not report them."),
     apiReady: z.boolean().nullable().describe("Whether its API server answers /readyz."),
     acceptsEndpoint: z
       .boolean()
       .nullable()
-      .describe("Whether it takes the packets that the load balancer sends it. false: it has no route for them."),
+      .describe("Whether it accepts the packets that the load balancer sends it. false: it has no route for them."),
     drained: z.boolean().nullable().describe("Whether no traffic comes in through the endpoint any more."),
     alarms: z.array(z.string()).describe("Alarms of its etcd member, such as NOSPACE."),
     certificateDays: z
       .int()
       .nullable()
-      .describe("Whole days until the first of its certificates ends; below zero if one has ended."),
+      .describe("Whole days until the first of its certificates expires; negative if one has expired."),
     diskPercent: z.int().min(0).max(100).nullable().describe("How full its data disk is."),
     dataBytes: z.int().min(0).nullable().describe("Size of etcd's database on its disk."),
   })
@@ -42,7 +42,7 @@ const lock = z
     renewedAt: time.nullable().describe("Last heartbeat of the run. null if Terraform was run by hand."),
     url: z.string().nullable().describe("Where GitHub shows the run; null outside GitHub Actions."),
   })
-  .meta({ id: "lock", description: "The run that works on the cluster, or that crashed." });
+  .meta({ id: "lock", description: "The run that holds the lock; it may have crashed." });
 
 const cluster = z
   .object({
@@ -69,9 +69,9 @@ const cluster = z
       .array(
         z.object({
           name: z.string(),
-          nodes: z.int().min(0).describe("How many nodes the file asks for. Of an autoscaled pool: at least."),
-          maxNodes: z.int().min(0).optional().describe("Only of an autoscaled pool: how many nodes it gets at most."),
-          ready: z.int().min(0).nullable().describe("How many of them are ready. null if no replica says so."),
+          nodes: z.int().min(0).describe("Desired number of nodes; the minimum for an autoscaled pool."),
+          maxNodes: z.int().min(0).optional().describe("Maximum number of nodes; only for an autoscaled pool."),
+          ready: z.int().min(0).nullable().describe("How many of them are ready. null if no replica reports it."),
         }),
       )
       .describe("The pools of nodes for workloads."),
@@ -82,13 +82,11 @@ const cluster = z
           ready: z
             .boolean()
             .nullable()
-            .describe(
-              "Whether the cluster has it as the file asks, with all its pods ready. null if no replica says so.",
-            ),
+            .describe("Whether it is up to date and all its pods are ready. null if no replica reports it."),
           reason: z.string().optional().describe("Why a chart, which is named chart/NAME here, is not ready."),
         }),
       )
-      .describe("What Quorate keeps in the cluster beside the control plane."),
+      .describe("Add-ons that Quorate manages in the cluster."),
     orphans: z
       .array(z.string())
       .describe("What an interrupted change has left: etcd members, disks and addresses without an instance."),
@@ -100,16 +98,16 @@ const cluster = z
         remedy: z.string().describe("What to do about it, in one sentence."),
       })
       .nullable()
-      .describe("Why there is nothing to say about the replicas."),
+      .describe("Why the replicas' status is unavailable."),
   })
-  .meta({ id: "cluster", description: "How one cluster is." });
+  .meta({ id: "cluster", description: "The status of one cluster." });
 
 /** How clusters are, as JSON: a public contract to which later versions only add. */
 const statusDocument = z.object({
   formatVersion: z
     .string()
     .regex(/^1\.\d+$/)
-    .describe("1.0. The second number grows if something is added. The first grows only if readers have to change."),
+    .describe("1.0. Additions raise the minor version, breaking changes the major version."),
   clusters: z.array(cluster).describe("In the order of their files."),
   diagnostics: z.array(diagnosticDocument).describe("Findings about the cluster files."),
 });

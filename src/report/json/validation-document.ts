@@ -16,7 +16,7 @@ const validationDocument = z.object({
   formatVersion: z
     .string()
     .regex(/^1\.\d+$/)
-    .describe("1.0. The second number grows if something is added. The first grows only if readers have to change."),
+    .describe("1.0. Additions raise the minor version, breaking changes the major version."),
   files: z.array(file),
   diagnostics: z.array(diagnosticDocument).describe("Everything that was found in the files."),
 });

@@ -28,7 +28,7 @@ export function planCountPhrase({ summary, steps }: Pick<Plan, "summary" | "step
     return actions.includes("delete") && created.has(address);
   });
   const note =
-    temporary.length === summary.destroy ? "temporary rights" : `${temporary.length} of them temporary rights`;
+    temporary.length === summary.destroy ? "temporary IAM grants" : `${temporary.length} of them temporary IAM grants`;
   return `${countPhrase(summary)}${temporary.length === 0 ? "" : ` (${note})`}`;
 }
 

@@ -4,11 +4,11 @@ import { isRecord, valueText } from "../diff/value-text.ts";
 
 /** What was changed outside Quorate, from the change that sets it back: a line for each attribute, with is and should be. */
 export function driftLines({ address, actions, before, after }: ResourceChange): string[] {
-  if (before === null) return [`${address} does not exist, and should`];
-  if (after === null) return [`${address} exists, and should not`];
+  if (before === null) return [`${address} is missing`];
+  if (after === null) return [`${address} exists but should not`];
   const lines = attributeLines("", before, after).map((line) => `${address}: ${line}`);
   // What refers to another resource has no value before apply.
-  return lines.length > 0 ? lines : [`${address} has changed${actions.length > 1 ? " and must be created again" : ""}`];
+  return lines.length > 0 ? lines : [`${address} has changed${actions.length > 1 ? " and must be replaced" : ""}`];
 }
 
 function attributeLines(

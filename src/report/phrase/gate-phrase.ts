@@ -30,13 +30,14 @@ const phrases = {
   "member-absent": (names) => `etcd does not list ${names}`,
   "api-ready": (names, one) => (one ? `the API server of ${names} is ready` : `the API servers of ${names} are ready`),
   "certificate-names": (names, one) =>
-    `the ${one ? "certificate" : "certificates"} of ${names} ${one ? "has" : "have"} the names`,
+    `the ${one ? "certificate" : "certificates"} of ${names} ${one ? "has" : "have"} the required SANs`,
   "etcd-servers": (names, one) =>
-    `the API ${one ? "server" : "servers"} of ${names} ${one ? "knows" : "know"} the etcd nodes`,
+    `the API ${one ? "server" : "servers"} of ${names} ${one ? "uses" : "use"} the current etcd endpoints`,
   "add-ons-ready": () => "the add-ons are ready",
   "nodes-ready": (names) => `the nodes of ${names} are ready`,
-  "chart-ready": (names, one) => (one ? `chart ${names} is as the file asks` : `charts ${names} are as the file asks`),
-  "add-on-runs": (names) => `${names} has its rights and runs`,
+  "chart-ready": (names, one) =>
+    one ? `chart ${names} is up to date and ready` : `charts ${names} are up to date and ready`,
+  "add-on-runs": (names) => `${names} has its IAM permissions and is running`,
   "nodes-drained": (names) => `no pods are left on the nodes of ${names}`,
   reached: (names) => `your load balancer reaches ${names}`,
   drained: (names) => `no more traffic reaches ${names}`,

@@ -19,18 +19,18 @@ export function leftLines({ volumes, balancers, strays, unlisted }: Made): reado
     lines.length === 0 ? [] : [head, ...lines.map((line) => `  ${line}`)];
   return [
     ...section(
-      "These volumes are kept, and cost money. Delete them with --with-volumes, or one by one:",
+      "These volumes are kept and still incur charges. Delete them with --with-volumes, or one by one:",
       volumes.flatMap((volume) => [`# ${volume.words}`, deletion(volume)]),
     ),
     ...section(
-      `Load balancers are left, and cost money: ${balancerWords(balancers)}. Delete them in this order:`,
+      `Load balancers remain and still incur charges: ${balancerWords(balancers)}. Delete them in this order:`,
       balancers.map(deletion),
     ),
     ...section(
-      `Unused addresses cost money. These were reserved by this cluster or by another one, for ${balancerWords(strays)}:`,
+      `Unused IP addresses incur charges. These were reserved by this cluster or by another one, for ${balancerWords(strays)}:`,
       strays.map(deletion),
     ),
-    ...section("More may be left, and cost money. These lists could not be read:", Object.values(unlisted).flat()),
+    ...section("More billable resources may remain. These could not be listed:", Object.values(unlisted).flat()),
   ];
 }
 

@@ -80,7 +80,7 @@ function creationEnding(to: Topology): string {
 
 /** What was compared, where nothing differs. */
 const unchanged = {
-  spec: "the files ask for the cluster as it is now",
+  spec: "the old and new files describe the same cluster",
   state: "Terraform's stored state matches the cluster file",
   verified: "the control plane matches the cluster file",
 } satisfies Record<Basis, string>;

@@ -31,7 +31,7 @@ function logins({ issuers: had }: Options, { issuers: has }: Options): string[] 
   return [
     ...changed.map(({ name, url }) =>
       had.some((other) => other.url === url)
-        ? `Changes which users of ${url} may log in, or as whom`
+        ? `Changes which users of ${url} may log in, or their user names and groups`
         : `Lets users of ${url} log in, with the prefix "${name}:"`,
     ),
     ...lost.map(({ url }) => `Locks out the users of ${url}`),

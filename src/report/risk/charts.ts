@@ -7,6 +7,6 @@ export function changedCharts(from: Topology | null, to: Topology): readonly Sta
   return chartChanges(from, to).map(({ does, name, chart: { chart, version, namespace } }) =>
     does === "remove"
       ? { kind: "lostChart", text: `Removes chart ${name} from ${namespace}, which can delete its volumes and data` }
-      : { kind: "chart", text: `Runs chart ${name} (${chart} ${version}) with the rights of cluster-admin` },
+      : { kind: "chart", text: `Runs chart ${name} (${chart} ${version}) as cluster-admin` },
   );
 }

@@ -9,8 +9,8 @@ export function lostNodes(from: Topology, to: Topology): readonly Stake[] {
   const stake = (nodes: readonly string[], what: string): Stake[] =>
     nodes.length === 0 ? [] : [{ kind: "nodes", text: `Deletes ${nodes.join(", ")} ${what}` }];
   return [
-    ...stake(emptied, "after draining them: data that pods keep there is lost"),
-    ...stake(picked, "without draining them: their pods have 45 s to end"),
+    ...stake(emptied, "after draining them: their pods' local data is lost"),
+    ...stake(picked, "without draining them: their pods have 45 s to terminate"),
   ];
 }
 

@@ -11,12 +11,12 @@ export function changedPools(from: Topology | null, to: Topology): readonly Stak
     ...zones.map((zone) => `Leaves no worker in ${zone}: pods whose volumes are only there cannot start`),
     ...(accounts.length === 0
       ? []
-      : ["New nodes get no volumes until the commands of `quorate doctor --grants` have run"]),
+      : ["New nodes cannot attach volumes until you run the commands from `quorate doctor --grants`"]),
   ];
   return [
     ...accounts
       .filter(Boolean)
-      .map((id): Stake => ({ kind: "account", text: `Gives nodes all rights of the service account ${id}` })),
+      .map((id): Stake => ({ kind: "account", text: `Gives nodes all permissions of the service account ${id}` })),
     ...(hasVolumes ? stranded : []).map((text): Stake => ({ kind: "volumes", text })),
   ];
 }

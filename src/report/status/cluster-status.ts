@@ -62,7 +62,7 @@ export function clusterStatus(subject: Subject, { topology, health, reports, end
         ready: isAddOnReady(name, [...reports.values()]),
         ...(waitsForGrant(name, [...reports.values()]) && {
           ready: false,
-          reason: "it is off until it has its grant, which `quorate doctor` prints",
+          reason: "disabled until it has its IAM permissions; `quorate doctor` prints the commands",
         }),
       })),
       ...chartStates(replicas, [...reports.values()]).map((state) => ({ ...state, name: `chart/${state.name}` })),

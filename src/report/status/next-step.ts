@@ -52,10 +52,10 @@ function waitForRun({ lock, file }: ClusterStatus, now: number): NextStep | unde
   // Only Quorate's own runs say that they live.
   return lock.renewedAt === null
     ? {
-        says: "Somebody has locked Terraform's state. To see who, and to release the lock:",
+        says: "Terraform's state is locked. To see the holder or release the lock:",
         commands: [fileCommand("unlock", file)],
       }
-    : { says: "A run works on the cluster. To watch it:", commands: [fileCommand("status", file, "--watch")] };
+    : { says: "A run is in progress. To watch it:", commands: [fileCommand("status", file, "--watch")] };
 }
 
 function restoreQuorum({ condition, replicas, etcdNodes, project }: ClusterStatus): NextStep | undefined {
@@ -74,7 +74,7 @@ function growDisk(status: ClusterStatus): NextStep | undefined {
   const full = instancesOf(status).filter(({ diskPercent }) => (diskPercent ?? 0) >= almostFull);
   if (full.length === 0) return undefined;
   return {
-    says: `etcd has little room left on ${namesOf(full)}. Raise spec.etcd.disk.sizeGb in the file, then apply it:`,
+    says: `etcd is low on disk space on ${namesOf(full)}. Raise spec.etcd.disk.sizeGb in the file, then apply it:`,
     commands: [fileCommand("apply", status.file)],
   };
 }
@@ -83,7 +83,7 @@ function shrinkDatabase(status: ClusterStatus): NextStep | undefined {
   const full = instancesOf(status).filter(({ alarms }) => alarms.includes("NOSPACE"));
   if (full.length === 0) return undefined;
   return {
-    says: `etcd's database has reached its quota on ${namesOf(full)}. A larger disk does not help. To see what does:`,
+    says: `etcd's database has reached its quota on ${namesOf(full)}. A larger disk does not help. To see how to free space:`,
     commands: ["quorate explain Q081"],
   };
 }
@@ -99,7 +99,7 @@ function mendReplica(status: ClusterStatus): NextStep | undefined {
   const unhealthy = instancesOf(status).find(({ health }) => health !== "healthy");
   if (unhealthy === undefined) return undefined;
   return {
-    says: `See what ${unhealthy.name} says on its console. If it stays unhealthy, replace it:`,
+    says: `Check the serial console of ${unhealthy.name}. If it stays unhealthy, replace it:`,
     commands: [consoleCommand(unhealthy, status), fileCommand("replace", status.file, unhealthy.name)],
   };
 }
@@ -110,7 +110,7 @@ function renewCertificates(status: ClusterStatus): NextStep | undefined {
   );
   if (late.length === 0) return undefined;
   return {
-    says: `Certificates are not renewed on ${namesOf(late)}. See why:`,
+    says: `Certificates are not being renewed on ${namesOf(late)}. To see why:`,
     commands: late.map((replica) => consoleCommand(replica, status)),
   };
 }

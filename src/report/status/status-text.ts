@@ -143,7 +143,7 @@ function certificatePhrase(replicas: readonly ReplicaStatus[]): string {
     .flatMap(({ name, certificateDays }) => (certificateDays === null ? [] : [{ name, days: certificateDays }]))
     .sort((a, b) => a.days - b.days);
   if (first === undefined) return "not reported";
-  if (first.days < 0) return `ended ${counted(-first.days, "day")} ago on ${first.name}`;
+  if (first.days < 0) return `expired ${counted(-first.days, "day")} ago on ${first.name}`;
   return `${counted(first.days, "day")} left`;
 }
 
@@ -153,7 +153,7 @@ function dataPhrase(replicas: readonly ReplicaStatus[]): string {
     .flatMap(({ name, diskPercent }) => (diskPercent === null ? [] : [{ name, percent: diskPercent }]))
     .sort((a, b) => b.percent - a.percent);
   const parts = [
-    ...(sizes.length === 0 ? [] : [`etcd has ${megabytes(Math.max(...sizes))}`]),
+    ...(sizes.length === 0 ? [] : [`etcd uses ${megabytes(Math.max(...sizes))}`]),
     ...(fullest === undefined ? [] : [`the fullest disk is ${fullest.percent} % full (${fullest.name})`]),
   ];
   return parts.length === 0 ? "not reported" : parts.join("; ");

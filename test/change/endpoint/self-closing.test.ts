@@ -45,7 +45,7 @@ const closing = (replicas: string, ...closed: readonly string[]): Topology => ({
 test("what an interrupted apply has closed is opened again, when it can serve", () => {
   const [step, ...rest] = planChange(closing("b c d", "prod-c", "prod-d"), behindOwn("b c d")).steps;
   expect([step?.title, closedOf(step?.after ?? null), rest]).toEqual([
-    "Open prod-c, prod-d to the load balancer again",
+    "Resume traffic from the load balancer to prod-c, prod-d",
     [],
     [],
   ]);
@@ -55,8 +55,8 @@ test("who is healthy gets traffic again without waiting for who is not", () => {
   const health: Health = { "prod-b": "healthy", "prod-c": "unhealthy", "prod-d": "healthy" };
   const plan = planChange(closing("b c d", "prod-c", "prod-d"), behindOwn("b c d"), undefined, health);
   expect(plan.steps.map(({ title }) => title)).toEqual([
-    "Open prod-d to the load balancer again",
-    "Open prod-c to the load balancer again",
+    "Resume traffic from the load balancer to prod-d",
+    "Resume traffic from the load balancer to prod-c",
   ]);
 });
 

@@ -43,7 +43,7 @@ test.each<[title: string, from: Topology, to: Topology]>([
     allowing("203.0.113.0/25"),
   ],
   ["Let 198.51.100.0/24 reach the API; no longer let 203.0.113.0/24 reach the API", now, allowing("198.51.100.0/24")],
-  ["Write the API's allowed ranges in another way", now, allowing("203.0.113.0/25", "203.0.113.128/25")],
+  ["Rewrite the API's allowed ranges without changing access", now, allowing("203.0.113.0/25", "203.0.113.128/25")],
   ["Let 192.0.2.7/32 reach the API; delete the cluster's own NAT", now, behindNat],
   ["No longer let 192.0.2.7/32 reach the API; create a NAT for the cluster", behindNat, now],
   ["Issue certificates for api.example.com", now, after({ endpoint: { ...endpoint, extraSans: ["api.example.com"] } })],

@@ -113,7 +113,11 @@ const sink = { audit: { webhook: { url: "https://audit.example.com" } } };
 
 test.each<[object, object, string[]]>([
   [{}, login(), [`Lets users of ${staff.url} log in, with the prefix "staff:"`]],
-  [login({ requiredClaims: { a: "b" } }), login(), [`Changes which users of ${staff.url} may log in, or as whom`]],
+  [
+    login({ requiredClaims: { a: "b" } }),
+    login(),
+    [`Changes which users of ${staff.url} may log in, or their user names and groups`],
+  ],
   [login(), sink, [`Locks out the users of ${staff.url}`, "Sends the audit log to https://audit.example.com"]],
   [
     sink,
@@ -130,10 +134,10 @@ test.each<[object, object, string[]]>([
 
 test("C13: the only replica restarts with an outage that is said; when it is down, without one, and is waited for", () => {
   const [from, to] = [atRest("b"), having(atRest("b"), wrong)];
-  expect(planChange(from, to).diagnostics[0]?.message).toContain("other API server options");
+  expect(planChange(from, to).diagnostics[0]?.message).toContain("API server options");
   expect(planChange(from, to, { kind: "none", acceptOutage: true }).steps).toMatchObject([
     {
-      title: expect.stringContaining("with other options"),
+      title: expect.stringContaining("with new options"),
       endpoint: { interruption: "outage", reason: expect.stringContaining("while clients use it") },
     },
   ]);
@@ -145,10 +149,6 @@ test("C13: the only replica restarts with an outage that is said; when it is dow
 test("C13: another machine type and other options take one restart, which names both", () => {
   const { steps } = planChange(atRest("b c d"), having(atRest("b! c! d!"), other));
   const restarts = steps.filter(({ kind }) => kind === "update-replica");
-  expect(restarts.map(({ title }) => /e2-standard-8.*other API server options/.test(title))).toEqual([
-    true,
-    true,
-    true,
-  ]);
+  expect(restarts.map(({ title }) => /e2-standard-8.*new API server options/.test(title))).toEqual([true, true, true]);
   for (const { subject } of restarts.flatMap(({ gates }) => gates)) expect(subject).toMatch(/^prod/);
 });

@@ -75,7 +75,7 @@ test("B1: nobody is sent to a backup because of a replica that has no data", () 
     undefined,
     health,
   ).diagnostics;
-  expect(refused?.remedy).toMatch(/instance of prod-b\..*finds everything in etcd/);
+  expect(refused?.remedy).toMatch(/instance of prod-b\..*data is safe in etcd/);
 });
 
 test("B1: the secrets can be read until the last etcd node has joined, though no replica joins", () => {

@@ -116,7 +116,7 @@ describe("B1, R12: restarts of API servers whose etcd runs on nodes", () => {
 
   test.each<[string, string, string, Exclude<Health, null>, string, string]>([
     ["the only one", "b", "b!", { "prod-b": up }, "Q057", "stops the only API server"],
-    ["the only one that serves", "b c", "b! c", { "prod-b": up, "prod-c": down }, "Q053", "nobody would serve the API"],
+    ["the only one that serves", "b c", "b! c", { "prod-b": up, "prod-c": down }, "Q053", "no API server would remain"],
     [
       "one that does not serve, without a quorum of nodes",
       "b",

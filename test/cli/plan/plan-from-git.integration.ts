@@ -48,7 +48,7 @@ describe("a plan from a commit to the working tree (D2, D9)", () => {
 
   test("a single unchanged cluster has a plan like any other", async () => {
     expect((await plan("clusters/rest.yaml")).stdout).toContain(
-      "No changes: the files ask for the cluster as it is now",
+      "No changes: the old and new files describe the same cluster",
     );
   });
 

@@ -115,7 +115,7 @@ describe("long values are decoded and short", () => {
   });
 
   test("JSON that is written otherwise but means the same is said to be so", () => {
-    expect(update({ metadata: { a: '{"x":1}' } }, { metadata: { a: '{ "x": 1 }' } })).toContain("only its white space");
+    expect(update({ metadata: { a: '{"x":1}' } }, { metadata: { a: '{ "x": 1 }' } })).toContain("only whitespace");
   });
 
   test("a new text of many lines is one line with its size and hash", () => {

@@ -50,7 +50,7 @@ describe("the progress of an apply", () => {
   });
 
   test("where no line can be painted anew, the phases before the first step have lines, too", () => {
-    const phases = ["Taking the lock of the cluster...", "Comparing Terraform's state with the cloud..."];
+    const phases = ["Acquiring the cluster lock...", "Comparing Terraform's state with the cloud..."];
     expect(shown(adding)).toEqual([...phases, ...folded]);
   });
 
@@ -71,7 +71,7 @@ describe("the progress of an apply", () => {
 
 describe("nobody waits before a silent screen", () => {
   test.each([
-    [0, 3, "Taking the lock of the cluster, 3s"],
+    [0, 3, "Acquiring the cluster lock, 3s"],
     [5, 8, "  Planning with Terraform, 3s"],
     [7, 10, "  [0/2] creating google_compute_disk.etcd_prod-c, 0s"],
     [9, 71, "  [1/2] creating google_compute_instance.replica_prod-c, 1m0s"],

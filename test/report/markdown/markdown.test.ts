@@ -138,7 +138,7 @@ describe("a plan on a pull request (D2, D3)", () => {
     const at = topology("b");
     const changes = [change(right, { actions: ["delete"] })];
     const revoked = step({ kind: "revoke-secret-writer", before: at, after: at, changes });
-    expect(renderMarkdown(plan([...created, revoked]))).toContain("1 to destroy (temporary rights), in 2 steps");
+    expect(renderMarkdown(plan([...created, revoked]))).toContain("1 to destroy (temporary IAM grants), in 2 steps");
   });
 
   test("each step is once in the table, and its resource changes are folded below", () => {

@@ -76,7 +76,7 @@ const cases = {
   ],
   refusal: [
     () => change(specOf("b c"), { ...specOf("b c"), region: "asia-east1" }, { drift: [drift] }),
-    "danger: This plan only sets back what was changed outside Quorate. The other changes are refused: spec.region cannot change on an existing cluster (it is europe-west1, the file says asia-east1)",
+    "danger: This plan only reverts changes made outside Quorate. The other changes are refused: spec.region cannot change on an existing cluster (it is europe-west1, the file says asia-east1)",
   ],
   lostChart: [
     () => change(withCharts(three, chartSpec()), three),
@@ -105,7 +105,7 @@ const cases = {
   ],
   nodes: [
     () => change(withNodes(5), withNodes(3)),
-    "caution: Deletes 2 of the 5 nodes of pool general without draining them: their pods have 45 s to end",
+    "caution: Deletes 2 of the 5 nodes of pool general without draining them: their pods have 45 s to terminate",
   ],
   volumes: [
     () => {
@@ -119,11 +119,11 @@ const cases = {
   ],
   account: [
     () => change(three, { ...three, workers: [poolSpec("web", { serviceAccount: "web-nodes" })] }),
-    "caution: Gives nodes all rights of the service account web-nodes",
+    "caution: Gives nodes all permissions of the service account web-nodes",
   ],
   chart: [
     () => change(three, withCharts(three, chartSpec())),
-    "caution: Runs chart shop (oci://charts.example.com/shop 1.0.0) with the rights of cluster-admin",
+    "caution: Runs chart shop (oci://charts.example.com/shop 1.0.0) as cluster-admin",
   ],
   login: [
     () => change(withOptions({ authentication: { issuers: [staff] } }), three),

@@ -5,7 +5,7 @@ import { poolSpec, specOf, startupScript } from "../../kit/cluster/cluster-fixtu
 
 test.each([
   ["persistent-disk", { size: 2 }, [/no worker in europe-west1-d/]],
-  ["persistent-disk", { serviceAccount: "web-nodes" }, [/rights of the service account web-nodes/, /--grants/]],
+  ["persistent-disk", { serviceAccount: "web-nodes" }, [/permissions of the service account web-nodes/, /--grants/]],
   ["persistent-disk", { size: undefined, autoscale: { min: 0, max: 3 } }, []],
   ["flannel", { size: 2, serviceAccount: "web-nodes" }, [/web-nodes/]],
 ])("C2, C7: what is at stake with %s, when a pool gets %j", (addOn, changes, expected) => {

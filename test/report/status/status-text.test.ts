@@ -30,10 +30,10 @@ describe("a cluster for a person on call", () => {
   Project       acme-prod, europe-west1
   Versions      Kubernetes 1.36.3, etcd 3.6.16
   Certificates  287 days left
-  Data          etcd has 20 MB; the fullest disk is 12 % full (prod-d)
+  Data          etcd uses 20 MB; the fullest disk is 12 % full (prod-d)
   Lock          free
 
-See what prod-c says on its console. If it stays unhealthy, replace it:
+Check the serial console of prod-c. If it stays unhealthy, replace it:
   gcloud compute instances get-serial-port-output prod-c --zone=europe-west1-c --project=acme-prod | grep quorate:
   quorate replace clusters/prod.yaml prod-c
 `);
@@ -51,7 +51,7 @@ See what prod-c says on its console. If it stays unhealthy, replace it:
     expect(text).toContain("  prod-etcd-b  healthy    leader\n");
     expect(text).toContain("  prod-etcd-c  unhealthy  follower, alarms: NOSPACE\n");
     expect(text).toContain("the fullest disk is 97 % full (prod-etcd-c)");
-    expect(text).toContain("etcd has little room left on prod-etcd-c.");
+    expect(text).toContain("etcd is low on disk space on prod-etcd-c.");
   });
 
   test.each([

@@ -51,8 +51,10 @@ test("Q096: a plan says what the load balancer's own list needs", () => {
     planChange(from === null ? null : cluster(from), cluster(to)).diagnostics.flatMap(({ code, message }) =>
       code === "Q096" ? [message] : [],
     );
-  expect(said(null, "b c d")).toEqual(["Your load balancer needs prod-b, prod-c, prod-d in its list"]);
-  expect(said("b c d", "b c e@d")).toEqual(["Your load balancer needs prod-e in its list, and no longer needs prod-d"]);
+  expect(said(null, "b c d")).toEqual(["Your load balancer needs prod-b, prod-c, prod-d in its backend list"]);
+  expect(said("b c d", "b c e@d")).toEqual([
+    "Your load balancer needs prod-e in its backend list, and no longer needs prod-d",
+  ]);
   expect(said("b c d", "b")).toEqual(["Your load balancer no longer needs prod-c, prod-d"]);
   expect(said("b c d", "b! c d")).toEqual([]);
   const [grows, shrinks] = [planChange(cluster("b"), cluster("b c d")), planChange(cluster("b c d"), cluster("b"))];

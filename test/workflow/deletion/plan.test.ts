@@ -195,8 +195,8 @@ test("A4: nothing of another cluster or of Terraform is named, and no descriptio
 
 test.each<[object[], string | undefined]>([
   [[], "no replica reporting yet"],
-  [[{ balancers: [] }, { balancers: null }], "not yet on prod-c"],
-  [[{ balancers: [] }, { balancers: ["shop/web"] }], "still there: shop/web"],
+  [[{ balancers: [] }, { balancers: null }], "waiting for prod-c to block new load balancers"],
+  [[{ balancers: [] }, { balancers: ["shop/web"] }], "not deleted yet: shop/web"],
   [[{ balancers: [] }, { apiReady: false }], undefined],
 ])("A4: the gate, where replicas say %j: %s", (reports, reason) => {
   const view: Partial<View> = { servers: ["prod-b", "prod-c"], snapshot: reporting(...reports) };

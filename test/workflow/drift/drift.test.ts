@@ -27,11 +27,11 @@ describe("drift is told by attribute, with is and should be", () => {
 
   test("a resource that was deleted is gone, and is created anew where nothing is lost by that", () => {
     const gone = { actions: ["create"], before: null, after: { name: "x" } };
-    expect(linesOf(plannedChange(firewall, gone))).toEqual([`${firewall} does not exist, and should`]);
+    expect(linesOf(plannedChange(firewall, gone))).toEqual([`${firewall} is missing`]);
     for (const address of ["google_compute_address.endpoint", "google_secret_manager_secret.ca", instance]) {
       const { changes, lasting } = driftOf([plannedChange(address, gone)]);
       expect(changes).toEqual([]);
-      expect(lasting.join("\n")).toMatch(/does not exist, and should\n.*import it with Terraform/);
+      expect(lasting.join("\n")).toMatch(/is missing\n.*import it with Terraform/);
     }
   });
 

@@ -29,7 +29,7 @@ export const loadBalanced = {
   dismantle: removeBalancer,
   instead: (kind: string) =>
     kind === "internal"
-      ? "add spec.endpoint.internalAddress: true, let clients go to that address, and then allow only private ranges in allowedCidrs"
+      ? "add spec.endpoint.internalAddress: true, point clients to that address, and then allow only private ranges in allowedCidrs"
       : undefined,
 };
 
