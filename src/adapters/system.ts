@@ -15,7 +15,16 @@ export const systemClock: SteadyClock = {
 
 /** `user@host`, as Terraform writes it into its locks. */
 export function thisUser(): string {
-  return `${userInfo().username}@${hostname()}`;
+  return `${userName()}@${hostname()}`;
+}
+
+/** Returns the user's name, or the ID of a user that has none, as in a container started with `--user`. */
+function userName(): string {
+  try {
+    return userInfo().username;
+  } catch {
+    return String(process.getuid?.() ?? "unknown");
+  }
 }
 
 /** A new run in this process. */
