@@ -114,7 +114,7 @@ function noFileIn(folder: string): Problem {
 const noMatch: Problem = {
   code: "Q064",
   message: "No file matches this pattern",
-  remedy: "Check the pattern: * and ? stand for parts of a name, ** for any number of folders",
+  remedy: "Check the pattern: * and ? match parts of a name, ** matches any number of folders",
 };
 
 function withoutSlash(path: string): string {

@@ -170,6 +170,6 @@ const notInRepository: Problem = {
 
 const badLink: Problem = {
   code: "Q063",
-  message: "The symbolic link points out of the repository, or to nothing",
-  remedy: "Replace the link by the file itself",
+  message: "The symbolic link points outside the repository, or is broken",
+  remedy: "Replace the link with the file itself",
 };

@@ -47,7 +47,7 @@ function symbolicLink(target: string): Problem {
 
 function unwritable(error: unknown): Problem {
   const message = `The file cannot be written (${codeOf(error)})`;
-  return { code: "Q073", message, remedy: "Check the permissions and the space of its folder; nothing has changed" };
+  return { code: "Q073", message, remedy: "Check the folder's permissions and free disk space; nothing has changed" };
 }
 
 function codeOf(error: unknown): string {

@@ -31,11 +31,7 @@ export async function doctor(paths: readonly string[], options: DoctorOptions, s
   const examined: { readonly subject: Subject; readonly findings: readonly Finding[] }[] = [];
   for (const file of files) {
     const subject = subjectOf(file, options);
-    const answers = await whileWaiting(
-      `Looking at the project ${subject.spec.project}`,
-      access.project(subject),
-      screen,
-    );
+    const answers = await whileWaiting(`Checking the project ${subject.spec.project}`, access.project(subject), screen);
     const findings = examine(subject, answers);
     examined.push({ subject, findings });
     if (options.format === "text") print(subject, findings, screen);
@@ -55,14 +51,14 @@ function subjectOf(file: ClusterFile, { role, grants = false }: DoctorOptions): 
 }
 
 function print({ spec, file, role, workflow }: Subject, findings: readonly Finding[], screen: Screen): void {
-  const who = workflow ? `the workflows that ${role}` : "an apply by hand";
+  const who = workflow ? `the workflows that ${role}` : "a manual apply";
   screen.print(`${spec.name} in the project ${spec.project}, for ${who}:\n\n${renderChecklist(findings, screen)}\n`);
   const count = missingIn(findings);
   const again = printable(`quorate doctor ${file}${workflow ? ` --role ${role}` : ""}`);
   const next = workflow ? "" : ` Next: quorate apply ${printable(file)}`;
   screen.print(
     count === 0
-      ? `Nothing is missing, as far as could be asked.${next}\n`
+      ? `Nothing is missing, as far as could be checked.${next}\n`
       : `${counted(count, "thing")} ${count === 1 ? "is" : "are"} missing. Run the commands above from top to bottom, then again: ${again}\n`,
   );
 }

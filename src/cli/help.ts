@@ -31,7 +31,7 @@ export const commandHelp: Readonly<Record<string, CommandHelp>> = {
     summary: "Add replicas to a cluster file",
     examples: [
       ["add clusters/prod.yaml c d", "adds a replica in zone c and one in zone d"],
-      ["add clusters/prod.yaml c --dry-run", "only shows the difference"],
+      ["add clusters/prod.yaml c --dry-run", "only shows the diff"],
     ],
   },
   remove: {
@@ -48,12 +48,12 @@ export const commandHelp: Readonly<Record<string, CommandHelp>> = {
     examples: [
       ["validate", "checks all files in clusters/"],
       ["validate clusters/prod.yaml", "checks one file"],
-      ["validate --format github", "in a workflow: shows each mistake on its line of the pull request"],
+      ["validate --format github", "in a workflow: shows each error on its line of the pull request"],
     ],
   },
   explain: {
     group: write,
-    summary: "Explain a key of cluster files, or the code of an error",
+    summary: "Explain a cluster file key or an error code",
     examples: [
       ["explain loadBalancer", "says what the key is for, and its values"],
       ["explain Q047", "says what the warning means, and what to do"],
@@ -61,7 +61,7 @@ export const commandHelp: Readonly<Record<string, CommandHelp>> = {
   },
   doctor: {
     group: review,
-    summary: "Say what the Google Cloud project lacks",
+    summary: "Check the Google Cloud project's prerequisites",
     examples: [
       ["doctor clusters/prod.yaml", "checks whether you can create the cluster prod"],
       ["doctor --role plan", "checks the identity of the workflows that plan"],
@@ -75,7 +75,7 @@ export const commandHelp: Readonly<Record<string, CommandHelp>> = {
       ["plan clusters/prod.yaml --new", "shows what creating it takes; needs no credentials"],
       ["plan clusters/prod.yaml --from-git main", "compares with the branch main; needs no credentials"],
       ["plan clusters/prod.yaml --verify --format json > plan.json", "saves a plan for `quorate apply --plan`"],
-      ["plan clusters/prod.yaml --html plan.html", "also writes the plan as a page for browsers"],
+      ["plan clusters/prod.yaml --html plan.html", "also writes the plan as an HTML page"],
     ],
   },
   rehearse: {
@@ -84,7 +84,7 @@ export const commandHelp: Readonly<Record<string, CommandHelp>> = {
     examples: [
       ["rehearse new.yaml --from old.yaml", "tests the change from old.yaml to new.yaml"],
       ["rehearse new.yaml --from old.yaml --fault kill-leader --during 2", "kills etcd's leader during step 2"],
-      ["rehearse prod.yaml --workloads --fault lose-zone", "shows what pods and a Service do without a zone"],
+      ["rehearse prod.yaml --workloads --fault lose-zone", "shows how a zone outage affects pods and a Service"],
     ],
   },
   synth: {
@@ -137,10 +137,13 @@ export const commandHelp: Readonly<Record<string, CommandHelp>> = {
   },
   "balancer-config": {
     group: look,
-    summary: "Print the configuration of a load balancer of your own",
+    summary: "Print the configuration for your own load balancer",
     examples: [
-      ["balancer-config clusters/prod.yaml --for haproxy > haproxy.cfg", "names the replicas as Google's DNS does"],
-      ["balancer-config clusters/prod.yaml --for nginx --addresses", "names them by their addresses"],
+      [
+        "balancer-config clusters/prod.yaml --for haproxy > haproxy.cfg",
+        "lists the replicas by their internal DNS names",
+      ],
+      ["balancer-config clusters/prod.yaml --for nginx --addresses", "lists them by their IP addresses"],
     ],
   },
   "node-proxy": {
@@ -159,8 +162,8 @@ export const commandHelp: Readonly<Record<string, CommandHelp>> = {
   },
   completion: {
     group: itself,
-    summary: "Let your shell complete commands, files and replicas",
-    examples: [["completion bash", "prints the script, which says where it belongs"]],
+    summary: "Print a shell completion script",
+    examples: [["completion bash", "prints the script, with instructions for installing it"]],
   },
   version: { group: itself, summary: "Print the version", examples: [["version", "prints the version"]] },
 };

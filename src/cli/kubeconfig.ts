@@ -42,7 +42,7 @@ export async function kubeconfig(path: string, options: KubeconfigOptions, scree
   if (options.internal === true && inside === undefined)
     throw new RunError(
       "refused",
-      `The endpoint of ${spec.name} has no second address`,
+      `The endpoint of ${spec.name} has no internal address`,
       "Set spec.endpoint.internalAddress: true and apply the file, or leave out --internal",
     );
   const found = apiEndpoint(resources);

@@ -63,7 +63,7 @@ export function looking(root: Command, screen: Screen, finish: (code: ExitCode) 
 
   root
     .command("balancer-config")
-    .description("Print the configuration of a load balancer of your own, for a cluster whose endpoint is unmanaged.")
+    .description("Print the configuration for your own load balancer, for a cluster whose endpoint is unmanaged.")
     .argument("<file>", "cluster file")
     .addOption(
       new Option(
@@ -93,7 +93,7 @@ export function looking(root: Command, screen: Screen, finish: (code: ExitCode) 
   root
     .command("node-proxy")
     .description(
-      "Print a script for your nodes: the kubelet then reaches all API servers by a proxy on its own machine, and needs no endpoint.",
+      "Print a script for your nodes: the kubelet then reaches all API servers through a node-local proxy, and needs no endpoint.",
     )
     .argument("<file>", "cluster file")
     .addOption(

@@ -33,7 +33,7 @@ function requireName({ name, endpoint }: ClusterSpec, address: string, path: str
   if (address === "127.0.0.1" || endpoint.extraSans.includes(address)) return;
   throw new RunError(
     "refused",
-    `The certificates of ${name} are not valid for ${address}, where this proxy is on each node`,
+    `The certificates of ${name} are not valid for ${address}, the proxy's address on each node`,
     `Add ${address} to spec.endpoint.extraSans in ${path}, and apply the file`,
   );
 }

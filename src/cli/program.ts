@@ -60,16 +60,16 @@ export function program(screen: Screen, finish: (code: ExitCode) => void): Comma
   root
     .command("doctor")
     .description(
-      "Say what is missing in the Google Cloud project before you can plan or apply, with the command that fixes each problem. This command changes nothing.",
+      "Check that the Google Cloud project is ready for plan and apply, and print the command that fixes each problem. This command changes nothing.",
     )
     .argument("[files...]", filesHelp)
     .addOption(
       new Option(
         "--role <role>",
-        "check that your credentials have the permissions of this workflow role (default: those for an apply by hand)",
+        "check that your credentials have the permissions of this workflow role (default: those for a manual apply)",
       ).choices(["plan", "apply"] satisfies DoctorOptions["role"][]),
     )
-    .option("--grants", "print all commands that grant add-ons their rights, even if they already have them")
+    .option("--grants", "print all commands that grant add-ons their IAM permissions, even if they already have them")
     .addOption(new Option("--format <format>", "output format").choices(["text", "json"]).default("text"))
     .addHelpText("after", "\nExit codes: 0 if nothing is missing, 1 if something is, and after an error.")
     .action(async (files: string[], options: DoctorOptions) =>
@@ -190,7 +190,7 @@ export function program(screen: Screen, finish: (code: ExitCode) => void): Comma
 
   root
     .command("explain")
-    .description("Say what a key of cluster files is for, or what the code of an error or a warning means.")
+    .description("Explain a cluster file key, or the code of an error or a warning.")
     .argument("[subject]", "key, such as spec.endpoint.port, or code, such as Q047 (default: list all keys)")
     .action(async (subject: string | undefined) =>
       finish((await import("./explain/explain.ts")).explain(subject, screen)),
@@ -205,7 +205,7 @@ export function program(screen: Screen, finish: (code: ExitCode) => void): Comma
 function aboutItself(root: Command, screen: Screen, finish: (code: ExitCode) => void): void {
   root
     .command("completion")
-    .description("Print the script that lets a shell complete commands, options, cluster files, replicas and zones.")
+    .description("Print a shell completion script for commands, options, cluster files, replicas and zones.")
     .addArgument(new Argument("<shell>").choices(shells))
     .action((shell: Shell) => screen.print(shellScripts[shell]));
   root

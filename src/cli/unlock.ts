@@ -45,7 +45,7 @@ export async function unlock(
     throw new RunError("other-lock", message, "Check who holds the lock now, then use its ID");
   }
   if (run !== undefined && (await isSeenAlive(run, storage, systemClock))) {
-    const message = "The run that holds the lock is still working: it has just renewed its lock of the cluster";
+    const message = "The run that holds the lock is still active: it has just renewed the cluster lock";
     throw new RunError("holder-alive", message, "Wait until it has ended, or stop it first");
   }
   const question = "Release the lock? If its holder is still working, two runs will write to the same state.";

@@ -27,6 +27,6 @@ export function examine(subject: Subject, answers: Answers): readonly Finding[] 
   const [later, now] = [findings.filter(waits), findings.filter((finding) => !waits(finding))];
   if (later.length === 0) return now;
   const subjects = later.map((finding) => finding.subject).join(", ");
-  const says = "can be asked when the APIs are on: then run this command again";
+  const says = "not checked: enable the APIs, then run this command again";
   return [...now, { state: "unknown", subject: subjects, says, commands: [], apiOff: true }];
 }

@@ -26,7 +26,7 @@ export function unknown(subject: string, { reason, apiOff }: Refused, commands: 
   return {
     state: "unknown",
     subject,
-    says: `could not be asked: ${reason.replace(/[.\s]+$/, "")}`,
+    says: `could not be checked: ${reason.replace(/[.\s]+$/, "")}`,
     commands,
     ...(apiOff ? { apiOff } : {}),
   };

@@ -24,13 +24,13 @@ export function projectRefusal(text: string): ProjectRefusal | undefined {
   if (apiOff.test(text)) {
     const [api] = /\b[a-z]+\.googleapis\.com\b/.exec(text) ?? [];
     const command = api && project ? ` with \`${enableApis(project, [api])}\`` : "";
-    const remedy = `Switch the API on${command}, wait some minutes, then run the same command again. \`quorate doctor FILE\` names all APIs that are missing.`;
+    const remedy = `Enable the API${command}, wait a few minutes, then run the same command again. \`quorate doctor FILE\` names all APIs that are missing.`;
     return { kind: "api-disabled", remedy };
   }
   if (policy.test(text)) {
     const [, constraint] = /\bconstraints\/([a-z]+\.[A-Za-z]+)\b/.exec(text) ?? [];
     const command = constraint && project ? ` with \`${resetPolicy(project, constraint)}\`` : "";
-    const remedy = `An organization policy forbids this. An organization administrator can allow it for this project${command}. \`quorate doctor FILE\` names the other policies that are in the way.`;
+    const remedy = `An organization policy forbids this. An organization administrator can allow it for this project${command}. \`quorate doctor FILE\` names the other policies that block the cluster.`;
     return { kind: "organization-policy", remedy };
   }
   return undefined;

@@ -94,7 +94,7 @@ function doubtsAbout(
   }
   return [...digests].flatMap(([url, { size }]) => {
     if (!url.startsWith(runs)) return ["It names no run of this repository."];
-    return size > 1 ? [`One run, ${url}, has ${size} different records of it.`] : [];
+    return size > 1 ? [`One run, ${url}, has ${size} conflicting records for it.`] : [];
   });
 }
 

@@ -112,7 +112,7 @@ function byPullRequest({ action, number, head, label, sender }: Event & { kind: 
     return none(`There is nothing to do when a pull request is ${action}`);
   if (label === applyLabel) return { kind: "apply-pull", number, of, askedBy: { login: sender } };
   const read = readInstanceLabel(label);
-  if (read === undefined) return none("This is not a label of Quorate");
+  if (read === undefined) return none("This is not a Quorate label");
   return { kind: "edit-pull", number, head, label: read, actor: sender };
 }
 

@@ -32,7 +32,7 @@ function remedyFor(status: number): string {
     case 404:
       return "Check that the project and the bucket in the cluster file exist";
     default:
-      return "Run the same command again; if it stays so, see https://status.cloud.google.com";
+      return "Run the same command again; if the error persists, see https://status.cloud.google.com";
   }
 }
 

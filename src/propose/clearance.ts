@@ -19,7 +19,7 @@ export function clearanceOf(
   observed: Topology | null,
   snapshot: Snapshot | null,
 ): Clearance {
-  const obstacle = request.keepBalancers ? "--keep-balancers asks for that" : whyNoController(observed, snapshot);
+  const obstacle = request.keepBalancers ? "--keep-balancers is set" : whyNoController(observed, snapshot);
   const whose = balancerWords(made.balancers);
   const isOwn = (user: string) =>
     isNodeOf(made.cluster, user) || (observed !== null && instanceNames(observed).includes(user));
@@ -63,10 +63,10 @@ const permit =
   "`quorate doctor FILE` names the command that grants a missing permission. Then run the same command again";
 const texts = {
   Q130: [
-    "Volumes are kept, and go on costing money",
+    "Volumes are kept and still incur charges",
     "To delete them with their data, add --with-volumes: now, or when the cluster is gone",
   ],
-  Q131: ["Load balancers are left, and go on costing money", "The run ends with the gcloud commands that delete them"],
+  Q131: ["Load balancers remain and still incur charges", "The run ends with the gcloud commands that delete them"],
   Q132: ["Quorate cannot list volumes or load balancers, so some may remain", permit],
   Q133: ["The volumes to delete cannot be listed", permit],
   Q134: ["Volumes are kept, because instances outside the cluster use them", "To delete them, detach them first"],

@@ -28,7 +28,7 @@ export function compareSpecs(before: ClusterSpec | null, after: ClusterSpec): Pl
 export function refuseMovedState({ terraform: before }: ClusterSpec, { terraform: after }: ClusterSpec): Diagnostic[] {
   const [a, b] = [placeOf(before.backend), placeOf(after.backend)];
   if (a === b) return [];
-  const message = `spec.terraform.backend cannot change while Terraform's state is in the old place (it is ${a}, the file says ${b})`;
+  const message = `spec.terraform.backend cannot change while Terraform's state is in the old location (it is ${a}, the file says ${b})`;
   const remedy = `Set it back to ${a}, or move the state with \`terraform init -migrate-state\` first`;
   return [refusal("Q050", message, remedy, ["spec", "terraform", "backend"]).refused];
 }

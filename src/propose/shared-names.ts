@@ -29,7 +29,7 @@ export class NameHolders {
       const other = holders.find((holder) => holder !== undefined && holder !== file);
       if (other === undefined) return [];
       const message = `The cluster of ${other} has the name ${quote(name)} already, and both are in ${spec.project} and ${spec.region}`;
-      const remedy = "Give the instance a name of its own; without one, it is named after its cluster";
+      const remedy = "Give the instance a unique name, or omit the name to derive it from the cluster's name";
       return [{ path: [...path, "name"], problem: { code: "Q084", message, remedy } }];
     });
   }

@@ -42,14 +42,14 @@ export function reportOf(rehearsal: Rehearsal): Report {
       ),
       good(`The longest time without an answer was ${seconds(seen.longestGapMs)}.`),
       lost.length === 0
-        ? good("Every acknowledged write was there at the end.")
+        ? good("No acknowledged write was lost.")
         : bad(`${lost.length} acknowledged writes were lost, the first of them ${lost[0]}.`),
       stale === 0 ? good("No read was stale (linearizable).") : bad(`${stale} reads were stale.`),
       ...(service === undefined
         ? []
         : [
-            good(`The Service was asked ${service.requests} times; ${failures(service)}.`),
-            good(`The longest time without an answer of the Service was ${seconds(service.longestGapMs)}.`),
+            good(`The Service got ${service.requests} requests; ${failures(service)}.`),
+            good(`The longest time without an answer from the Service was ${seconds(service.longestGapMs)}.`),
             stuck === undefined
               ? good("The deployment scaled, rolled forward and back, and healed after the loss of a node.")
               : bad(`The deployment did not finish "${stuck.title}": ${stuck.problem}.`),

@@ -31,7 +31,7 @@ export function observeState(resources: readonly Resource[], wanted?: Wanted): T
     case "foreign":
       throw new RunError(
         "unusable-state",
-        `The state holds instances that Quorate did not make: ${observation.addresses.join(", ")}`,
+        `The state holds instances that Quorate did not create: ${observation.addresses.join(", ")}`,
         "Check that the file's backend, project and name are this cluster's",
       );
   }

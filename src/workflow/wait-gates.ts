@@ -86,7 +86,7 @@ async function timedOut(gate: Gate, { topology, cloud, timeoutMs }: GateWait, re
   const lines = replica === undefined ? [] : await cloud.serialConsole(replica).catch(() => []);
   return new RunError(
     "gate-timeout",
-    `${gate.check} of ${gate.subject} does not hold after ${timeoutMs / 1000} s: ${reason}`,
+    `${gate.check} of ${gate.subject} timed out after ${timeoutMs / 1000} s: ${reason}`,
     remedies[gate.check] ??
       "Find the cause on the replica, then run the same command again: it continues from this step",
     lines.length > 0 ? [`Serial console of ${gate.subject}:`, ...lines.slice(-consoleLines).map(consoleLine)] : [],

@@ -98,7 +98,11 @@ describe("D12: a project of the local cloud", () => {
     const { client, look } = await start();
     client.cloud.inject({ kind: "permission-denied", path: "getEffectiveOrgPolicy", count: 0 });
     expect(await look()).toMatchObject([
-      { state: "unknown", subject: "organization policies", says: expect.stringMatching(/^could not be asked: .*403/) },
+      {
+        state: "unknown",
+        subject: "organization policies",
+        says: expect.stringMatching(/^could not be checked: .*403/),
+      },
     ]);
   });
 

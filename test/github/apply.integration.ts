@@ -225,7 +225,7 @@ describe("the summary of an apply without steps says only what the run knows", (
     "that a file with mistakes was not applied",
     async () => {
       const { summary } = await runTo("refused", await world.push({ "clusters/other.yaml": "zones: [\n" }));
-      expect(summary).toContain("Files with mistakes were not applied.");
+      expect(summary).toContain("Files with errors were not applied.");
       expect(summary).not.toContain("nothing to apply");
     },
     patience,

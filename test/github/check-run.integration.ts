@@ -116,7 +116,7 @@ describe("the record of what was reviewed (D4)", () => {
   test("raises a doubt where one attempt of a run has two, or where it names no run of this repository", async () => {
     await record("a");
     await record("b");
-    expect((await found()).doubts).toEqual([expect.stringMatching(/^One run, .*2 different records/)]);
+    expect((await found()).doubts).toEqual([expect.stringMatching(/^One run, .*2 conflicting records/)]);
     await record("b", { url: "https://github.com/mallory/clusters/actions/runs/1/attempts/1" });
     expect((await found()).doubts).toContainEqual(expect.stringMatching(/^It names no run of this repository/));
   });

@@ -112,7 +112,7 @@ describe("Q085: what was merged is refused, and the cluster has drifted", () => 
       const { number, ...opened } = await world.openPullRequest({ by: "wren", files });
       await run("refused", opened);
       const { summary } = await run("refused", (await world.merge(number)).push);
-      expect(summary).toContain("only set back what was changed outside Quorate");
+      expect(summary).toContain("only reverted changes made outside Quorate");
       expect(summary).toContain("The other changes are refused");
       expect(await ask(clouded.cloud, firewall)).toMatchObject({ priority: 1000 });
     },

@@ -101,7 +101,7 @@ describe("D4: a record by an app of one's own", () => {
       const inputs = { ...job, comment: "false" };
       const forged = await act(world, opened, { inputs, environment: clouded.environment, timeoutMs: patience });
       expect(forged.annotations.map(({ message }) => message).join("\n")).toContain(
-        "No apply takes this record: github-actions wrote it",
+        "Apply will ignore this recorded plan, because github-actions wrote it",
       );
       expect(world.state.checkRuns.at(-1)).toMatchObject({ conclusion: "success", app: { slug: "github-actions" } });
       const { summary } = await run("refused", (await world.merge(number)).push);

@@ -52,7 +52,7 @@ describe("D4: what an apply before the merge needs", () => {
     for (const each of [/rob.*asked for changes/, /is not approved/, /test.*\(failure\).*scan.*\(not reported\)/]) {
       expect(said).toMatch(each);
     }
-    expect(said).toMatch(/has another .*clusters\/prod\.yaml.* since/);
+    expect(said).toMatch(/has a newer version of .*clusters\/prod\.yaml/);
     expect(said).toContain(onlyRecord);
   });
 
@@ -63,7 +63,7 @@ describe("D4: what an apply before the merge needs", () => {
     world.review(number, "ada");
     const said = await answer();
     expect(said).toContain(onlyRecord);
-    expect(said).not.toContain("an apply needs more");
+    expect(said).not.toContain("for an apply before the merge are not met");
   });
 
   test("an approval is of one commit: a push after it takes it away", async () => {

@@ -89,7 +89,7 @@ test("D11: the page has the verdict, the timeline, the steps and then the change
   const page = renderRehearsalPage({ ...rehearsal, cluster: "<prod>" }, html`<h2>The change</h2>`);
   const parts = [
     "<h1>Rehearsal of &#60;prod&#62;: passed</h1>",
-    "<li>Every acknowledged write was there at the end.</li>",
+    "<li>No acknowledged write was lost.</li>",
     "<svg ",
     "<td>1. Add replica c &#38; d</td><td>3.0 s</td><td>0</td>",
     "<li>2.5 s: b is killed</li>",
@@ -106,7 +106,7 @@ describe("D11: with workloads", () => {
 
   test("text, page and JSON have the Service's numbers beside the API's, and what was left out", () => {
     const report = renderReport(exercised);
-    expect(report).toContain("The Service was asked 3 times; 1 failed");
+    expect(report).toContain("The Service got 3 requests; 1 failed");
     expect(report).toContain("| 2. Move the IP | 5.0 s | 2 | 3.0 s | 10 ms | 10 ms | 0 of 1 | 5.0 s |");
     expect(report).toContain("| Deployment: Scale | 2.0 s | 0 | 2.0 s | 0 ms | 0 ms | 1 of 2 | 1.5 s |");
     expect(report).toContain("- Charts are left out.");

@@ -63,7 +63,7 @@ describe("R7, R11: states that somebody has made by hand", () => {
         Object.assign(stranger.instances[0]?.attributes ?? {}, { name: "stranger", metadata: {} });
         state.resources.push(stranger);
       },
-      /instances that Quorate did not make: google_compute_instance\.stranger/,
+      /instances that Quorate did not create: google_compute_instance\.stranger/,
     ],
     [
       "a resource in a module",

@@ -15,7 +15,7 @@ export function parseBackends(lines: readonly string[]): NamedBackend[] {
     const [, project, bucket] = line.exec(text) ?? [];
     if (project !== undefined && bucket !== undefined) return { project, bucket };
     throw new InputError(
-      `The input backends has the line ${JSON.stringify(text)}`,
+      `The input backends has an invalid line: ${JSON.stringify(text)}`,
       "Write a project and a bucket on each line, such as acme-prod acme-quorate",
     );
   });

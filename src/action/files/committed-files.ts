@@ -59,7 +59,7 @@ export class CommittedFiles {
 const notFollowed: Problem = {
   code: "Q062",
   message: "This is a symbolic link, and links are not followed in a commit",
-  remedy: "Replace the link by the file itself",
+  remedy: "Replace the link with the file itself",
 };
 
 /** Where a path that may be a file or a folder has to be looked for. */

@@ -94,9 +94,9 @@ function notFollowed(
   const names = labels.map(({ name }) => inlineCode(name)).join(" and ");
   const [subject, verb] = labels.length === 1 ? ["The label", "cannot"] : ["The labels", "together cannot"];
   const two = diagnostics.some(({ code }) => code === "Q041" || code === "Q097")
-    ? `\n\nLabels that are put on together are one edit, and so are the parts of one label: \`${labels[0]?.list}/add:ZONE+ZONE\`.`
+    ? `\n\nLabels that are added together count as one edit, and so do the parts of one label: \`${labels[0]?.list}/add:ZONE+ZONE\`.`
     : "";
-  return { reason: `${subject} ${names} ${verb} be followed:\n\n${renderMarkdownDiagnostics(diagnostics)}${two}` };
+  return { reason: `${subject} ${names} ${verb} be applied:\n\n${renderMarkdownDiagnostics(diagnostics)}${two}` };
 }
 
 /** The file that a label is about: the one of its cluster, or the only one there is. */

@@ -32,4 +32,4 @@ export class StartedWith {
 
 /** What is said of a file that is not current; whole sentences. */
 export const leftToNewer =
-  "Its file has changed since the commit for which this run was started. The run of the newer commit applies it; if there is none, start the workflow by hand.";
+  "Its file has changed since the commit that triggered this run. The run of the newer commit applies it; if there is none, start the workflow by hand.";

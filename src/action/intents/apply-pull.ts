@@ -103,7 +103,7 @@ async function permitsOf(run: Run, { head }: PullRequest, clusters: readonly Pla
   return Promise.all(
     clusters.map(async (cluster) => {
       const why = await merged.objection(cluster);
-      if (why !== undefined) return { cluster, permit: { objection: `As long as it is not merged, ${why}.` } };
+      if (why !== undefined) return { cluster, permit: { objection: `Until the pull request is merged, ${why}.` } };
       const reviewed = await recordedReview(run, head.sha, cluster.spec);
       return { cluster, permit: reviewed === undefined ? { objection: notRecorded } : { reviewed } };
     }),
@@ -119,5 +119,5 @@ function otherPlan(permits: Awaited<ReturnType<typeof permitsOf>>, of: Revision)
     return `A digest names the plan of one cluster, and this pull request changes ${permits.length}.`;
   }
   const isThis = permits.every(({ permit }) => "objection" in permit || isRevision(permit.reviewed.digest, of));
-  return isThis ? undefined : `The plan that was recorded on the head is not \`${of.begins}\`.`;
+  return isThis ? undefined : `The plan recorded for the head commit is not \`${of.begins}\`.`;
 }

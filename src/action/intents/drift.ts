@@ -50,7 +50,7 @@ async function keep(run: Run, spec: ReturnType<typeof specOf>, condition: Condit
   if (isWell(condition)) {
     const reason = `${inlineText(spec.name)} matches its file again, and every replica is healthy. See [the run](${url}).`;
     const closed = await closeIssue(github, { ...common, reason });
-    log(`${spec.name}: is well${closed === undefined ? "" : `; closed ${closed}`}`);
+    log(`${spec.name}: healthy, no drift${closed === undefined ? "" : `; closed ${closed}`}`);
     return;
   }
   const { change, url: issue } = await keepIssue(github, {

@@ -35,7 +35,7 @@ function correction({ unknown }: Help): string[] {
   if (unknown === undefined) return [];
   if (unknown.meant === undefined) return [`There is no command ${inlineCode(unknown.words)}.`];
   return [
-    "Nothing was done: this is not quite a command. Write it exactly so, as the first line of a comment:",
+    "Nothing was done: the command was not recognized. Write exactly this as the first line of a comment:",
     fenced("", [unknown.meant]),
   ];
 }

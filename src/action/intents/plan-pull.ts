@@ -129,7 +129,9 @@ async function record(
         url: attemptUrl,
       });
       if (app !== undefined && app !== appOf(inputs.commentAuthor)) {
-        tell(`No apply takes this record: ${app} wrote it. Set the input comment-author to ${app}[bot] in every job`);
+        tell(
+          `Apply will ignore this recorded plan, because ${app} wrote it. Set the input comment-author to ${app}[bot] in every job`,
+        );
       }
     }
   } catch (error) {

@@ -21,10 +21,10 @@ export function otherHead({ head }: Pick<PullRequest, "head">, { begins }: Revis
 /** The answer to somebody who has not said what they have looked at, with the line to copy. */
 export function whichOne({ head }: Pick<PullRequest, "head">): string {
   const command = `/quorate apply ${head.sha}`;
-  return `Nothing was applied. The command must name the commit that you reviewed, with all its digits, because a new commit could arrive in between. If the plan of this commit is right, write:\n\n${fenced("", [command])}`;
+  return `Nothing was applied. The command must name the commit that you reviewed by its full SHA, because a new commit could arrive in between. If the plan of this commit is right, write:\n\n${fenced("", [command])}`;
 }
 
 /** The answer that lists all that is missing, each as whole sentences in Markdown. */
 export function notYet(missing: readonly string[]): string {
-  return `Nothing was applied. Before this pull request is merged, an apply needs more:\n\n${missing.map((each) => `- ${each}`).join("\n")}`;
+  return `Nothing was applied. These requirements for an apply before the merge are not met:\n\n${missing.map((each) => `- ${each}`).join("\n")}`;
 }

@@ -56,7 +56,7 @@ export async function replace(run: Run): Promise<Ending> {
 }
 
 const changedSince =
-  "The cluster's file has changed since the form was sent, and a replacement would apply that, too. Look at the plan, and send the form again.";
+  "The cluster's file has changed since this run was triggered, and a replacement would apply that, too. Review the plan, and run the workflow again.";
 
 async function dryRun(
   run: Run,

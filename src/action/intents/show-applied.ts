@@ -15,7 +15,7 @@ const title = "## Quorate apply";
 const summaryCharacters = 1_000_000;
 const gap = "\n\n";
 const nothingToApply = "This run has nothing to apply.";
-const hasMistakes = "❌ Files with mistakes were not applied. The log lists the mistakes.";
+const hasMistakes = "❌ Files with errors were not applied. The log lists the errors.";
 
 type Shown = Outcome & { readonly origin?: { readonly number: number } | undefined };
 

@@ -43,7 +43,9 @@ const conditions = {
       (path) => ours?.(path) !== before?.(path) && theirs?.(path) !== before?.(path) && theirs?.(path) !== ours?.(path),
     );
     const branch = inlineCode(pull.base.branch);
-    return moved.map((path) => `${branch} has another ${inlineCode(path)} since. Merge ${branch} into this branch.`);
+    return moved.map(
+      (path) => `${branch} has a newer version of ${inlineCode(path)}. Merge ${branch} into this branch.`,
+    );
   },
   "default-branch": async ({ run, pull }) => {
     const branch = await defaultBranch(run.github);

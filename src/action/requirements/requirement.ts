@@ -16,8 +16,8 @@ export function parseRequirements(text: string): readonly Requirement[] {
     const known = requirements.find((each) => each === word);
     if (known !== undefined) return known;
     throw new InputError(
-      `The input apply-requirements has the word ${JSON.stringify(word)}`,
-      `Write some of ${requirements.join(", ")}, or only none`,
+      `The input apply-requirements has the unknown value ${JSON.stringify(word)}`,
+      `Use any of ${requirements.join(", ")}, or none by itself`,
     );
   });
 }

@@ -37,7 +37,7 @@ export function applySection({ cluster, applied, reviewed, replica }: Outcome, c
     case "applied":
       return [
         ...(refusesRest(applied.plan)
-          ? [`### ❌ ${inlineText(name)}: only set back what was changed outside Quorate`, restRefused(applied.plan)]
+          ? [`### ❌ ${inlineText(name)}: only reverted changes made outside Quorate`, restRefused(applied.plan)]
           : [`### ✅ ${inlineText(name)}: applied (${inlineText(planPhrase(applied.plan))})`]),
         applied.steps,
         `<sub>Plan ${inlineCode(applied.plan.digest)}.</sub>`,
@@ -79,7 +79,7 @@ function otherRelease(reviewed: Reviewed | undefined): string[] {
 /** What a plan said when all but the drift was refused, and how to go on. */
 function restRefused({ diagnostics }: Plan): string {
   const reasons = diagnostics.filter(({ code }) => code === "Q085").map(({ message }) => `> ${inlineText(message)}.`);
-  const next = `The reason may be gone now: start the workflow with the command ${inlineCode("plan")}, and apply the new plan by its digest.`;
+  const next = `The refusal may no longer apply: start the workflow with the command ${inlineCode("plan")}, and apply the new plan by its digest.`;
   return ["> [!CAUTION]", ...reasons, `> ${next}`].join("\n");
 }
 
@@ -107,7 +107,7 @@ const otherPlan = [
 /** Of a replacement without a digest. */
 const doesMore = [
   "this does more than replace the replica",
-  "The cluster also waits for other changes, or was changed outside Quorate. Nothing was changed in the cluster. All steps:",
+  "The cluster has other pending changes, or was changed outside Quorate. Nothing was changed in the cluster. All steps:",
 ] as const;
 
 function howToApply({ name }: ClusterSpec, digest: string, formUrl: string | undefined, replica?: string): string {

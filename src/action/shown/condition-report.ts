@@ -45,9 +45,9 @@ function inputsFor(cluster: string, plan: string): string {
 
 function wayBack(cluster: string, plan: string | undefined, form: string): string {
   if (plan === undefined) {
-    return "No step can set back all of these changes. Follow the advice below each of them. Until then, nothing is applied to this cluster.";
+    return "Quorate cannot revert all of these changes. Follow the advice below each of them. Until then, nothing is applied to this cluster.";
   }
-  return `Set the changes back with ${form}: ${inputsFor(cluster, plan)}. Or set them back by hand. Or, to keep them, change the file.`;
+  return `Revert the changes with ${form}: ${inputsFor(cluster, plan)}. Or revert them by hand. Or, to keep them, change the file.`;
 }
 
 function section(items: readonly unknown[], title: string, text: string): string[] {

@@ -7,6 +7,6 @@ import { clusterSection } from "./cluster-section.ts";
 export function replaceSummary(cluster: PlannedCluster, maxCharacters: number): string {
   const { outcome } = cluster;
   const refused = "trouble" in outcome || hasErrors(outcome.plan.diagnostics);
-  const next = `**Next**: this was a dry run. Start the form again with ${inlineCode("dry-run")} off to do it.`;
+  const next = `**Next**: this was a dry run. Run the workflow again with ${inlineCode("dry-run")} off to do it.`;
   return [clusterSection(cluster, maxCharacters).trimEnd(), ...(refused ? [] : [next])].join("\n\n");
 }

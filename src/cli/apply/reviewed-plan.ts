@@ -36,7 +36,11 @@ export async function readReviewedPlan(named: string, cluster: string): Promise<
   const plans = await readPlans(named);
   const found = plans.find((each) => each.cluster === cluster);
   if (found === undefined) {
-    throw new RunError("not-confirmed", `${named} has no plan of cluster ${cluster}`, "Name the file of its plan");
+    throw new RunError(
+      "not-confirmed",
+      `${named} has no plan of cluster ${cluster}`,
+      "Pass the plan file of this cluster",
+    );
   }
   return {
     digest: found.digest,
@@ -56,7 +60,7 @@ async function readPlans(file: string): Promise<z.infer<typeof document>> {
   const format = versioned.safeParse(json).data?.formatVersion;
   if (format !== undefined && major(format) !== major(formatVersion)) throw otherFormat(file, format);
   const { data } = document.safeParse(json);
-  if (data === undefined) throw unusable(`${file} is no plan`);
+  if (data === undefined) throw unusable(`${file} is not a plan file`);
   return data;
 }
 

@@ -6,7 +6,7 @@ import type { RemoveOptions } from "./remove.ts";
 
 /** The commands that change only a cluster file. */
 export function editing(root: Command, screen: Screen, finish: (code: ExitCode) => void): void {
-  const dryRun = "print the difference; do not write the file";
+  const dryRun = "print the diff; do not write the file";
   const etcd = "change the etcd nodes instead of the replicas, if etcd runs on nodes of its own";
   root
     .command("add")

@@ -22,7 +22,7 @@ export function explain(subject: string | undefined, screen: Screen): ExitCode {
   const known = keys.flatMap((key) => [key.path, key.path.split(".").at(-1) ?? ""]);
   const meant = nearest(path, known);
   screen.tell(
-    `Error: ${quote(subject)} is neither a key of cluster files nor the code of a diagnostic.\n\n` +
+    `Error: ${quote(subject)} is neither a cluster file key nor a diagnostic code.\n\n` +
       `${meant === undefined ? "`quorate explain` lists all keys." : `Did you mean ${meant}?`}\n`,
   );
   return 1;

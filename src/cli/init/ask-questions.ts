@@ -32,7 +32,7 @@ export async function checkAnswers(
 function missing({ flag, what }: Question, asking: boolean): Problem | undefined {
   if (asking) return undefined;
   const remedy = `Use ${flag}, or run quorate init on a terminal without --yes`;
-  return { code: "Q075", message: `There is no ${what}`, remedy };
+  return { code: "Q075", message: `Missing ${what}`, remedy };
 }
 
 /** Asks for each answer that is missing until it is valid; undefined when the input ends. */

@@ -106,7 +106,7 @@ export function listOf(answer: string): string[] {
 
 const unknownAddress: Problem = {
   code: "Q075",
-  message: "The address of this machine on the internet could not be found out",
+  message: "This machine's public IP address could not be determined",
   remedy: "Write it as a range, such as 203.0.113.7/32",
 };
 

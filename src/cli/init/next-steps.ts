@@ -9,15 +9,15 @@ export function nextSteps(path: string, spec: ClusterSpec, github: WorkflowKind 
   const { project, region, terraform } = spec;
   const file = asArgument(path);
   const bucket = terraform.backend.kind === "gcs" ? terraform.backend.bucket : "";
-  return `To see what creating it takes, without an account:
+  return `To see preview the steps, without an account:
   quorate plan ${file} --new
 
 Next, unless the bucket exists:
   ${createBucket(project, bucket, region)}
 
 Then:
-  quorate doctor ${file}  what else the project lacks
-  quorate plan ${file}    what creating it takes
+  quorate doctor ${file}  check the project's prerequisites
+  quorate plan ${file}    preview the steps
   quorate apply ${file}   create it, step by step
 
 ${onGitHub(spec, github)}

@@ -13,9 +13,7 @@ export function local(root: Command, screen: Screen, finish: (code: ExitCode) =>
     .command("local")
     .description("Run a local Google Cloud on this machine. You can test every command without an account.");
   const port = () =>
-    new Option("--port <number>", "port on 127.0.0.1; 0 means that of the last start")
-      .default(0)
-      .argParser(parseWholeNumber);
+    new Option("--port <number>", "port on 127.0.0.1; 0 reuses the last port").default(0).argParser(parseWholeNumber);
   const latency = () => new Option("--latency <ms>", "delay of each API call").default(0).argParser(parseWholeNumber);
   const newProjects = () =>
     new Option("--new-projects", "projects begin as on Google Cloud: most APIs are off, and there is no bucket");
@@ -78,7 +76,7 @@ export function local(root: Command, screen: Screen, finish: (code: ExitCode) =>
       "Write and read through the API server in KUBECONFIG until you stop it. Prints each request as a line of JSON.",
     )
     .addOption(
-      new Option("--writers <number>", "number of clients that write; the same number reads")
+      new Option("--writers <number>", "number of writers; there are as many readers")
         .default(2)
         .argParser(parseWholeNumber),
     )
@@ -118,7 +116,7 @@ function inject(commands: Command, screen: Screen, finish: (code: ExitCode) => v
     .addOption(
       new Option("--count <number>", "how many calls fail; 0 means all").default(1).argParser(parseWholeNumber),
     )
-    .option("--carried-out", "the call succeeds, and only its answer is lost", false)
+    .option("--carried-out", "the call succeeds, but its response is lost", false)
     .option(
       "--late",
       "the call is accepted, and its operation fails later (only for quota-exceeded, permission-denied and in-use)",

@@ -118,8 +118,5 @@ async function patiently<T>(what: string, look: () => T | undefined): Promise<T>
     const found = look();
     if (found !== undefined) return found;
   }
-  throw new LabError(
-    `No answer: waited too long for ${what}.`,
-    "Run it again; if it fails again, look for the cause above",
-  );
+  throw new LabError(`Timed out waiting for ${what}.`, "Run it again; if it fails again, look for the cause above");
 }

@@ -117,7 +117,7 @@ export class RehearsalLab {
     for (const verb of ["stop", "start"]) {
       let answer = operation.parse(await this.#call("POST", `${pathOf(spec, name)}/${verb}`));
       for (const deadline = Date.now() + patienceMs; answer.status !== "DONE"; await pause(pauseMs)) {
-        if (Date.now() > deadline) throw new LabError(`${name} does not ${verb}.`, "Run it again");
+        if (Date.now() > deadline) throw new LabError(`${name} failed to ${verb}.`, "Run it again");
         const [, path = ""] = answer.selfLink.split("/projects/");
         answer = operation.parse(await this.#call("POST", `${path}/wait`));
       }

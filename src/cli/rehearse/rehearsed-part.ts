@@ -37,7 +37,7 @@ function reduced(file: ClusterFile, { workloads }: Asked) {
   const written = parse(file.text);
   const { spec } = written;
   const leftOut: Violation[] = [];
-  const say = (path: Path, message: string, remedy = "Try this part on a cluster for tests") =>
+  const say = (path: Path, message: string, remedy = "Try this part on a test cluster") =>
     leftOut.push({ path, problem: { code: "Q136", message, remedy } });
   for (const [key, value] of Object.entries(addons)) {
     if (runnable.includes(key) || !value || (Array.isArray(value) && value.length === 0)) continue;
@@ -46,7 +46,7 @@ function reduced(file: ClusterFile, { workloads }: Asked) {
   }
   if (addons.network === "none" && addons.charts.some(isNetworkChart)) {
     spec.addons.network = "flannel";
-    say(["addons"], "Flannel takes the place of the network's chart");
+    say(["addons"], "Flannel is used instead of the CNI chart");
   }
   if (!workloads && workers.length > 0) {
     delete spec.workers;
@@ -62,7 +62,7 @@ function reduced(file: ClusterFile, { workloads }: Asked) {
   }
   if (workloads && kubernetesVersion !== onMachines.kubernetesVersion) {
     spec.kubernetesVersion = onMachines.kubernetesVersion;
-    say(["kubernetesVersion"], `Kubernetes ${spec.kubernetesVersion} takes the place of ${kubernetesVersion}`);
+    say(["kubernetesVersion"], `Kubernetes ${spec.kubernetesVersion} is used instead of ${kubernetesVersion}`);
   }
   return { text: stringify(written, { aliasDuplicateObjects: false }), leftOut };
 }
@@ -80,13 +80,13 @@ function obstacles(spec: ClusterSpec, { fault }: Asked): Violation[] {
   if (spec.addons.network === "none")
     refuse(
       ["addons", "network"],
-      "Workloads need a network of pods",
+      "Workloads need a pod network",
       "Write addons.network: flannel, or leave out --workloads",
     );
   if (zones.length < 2)
     refuse(
       ["workers"],
-      "Workloads need two nodes without taints, because they lose one",
+      "Workloads need two nodes without taints, because the rehearsal kills one",
       "Add such nodes to spec.workers, or leave out --workloads",
     );
   else if (fault === "lose-zone" && zones.some((lost) => zones.filter((zone) => zone !== lost).length < 2))

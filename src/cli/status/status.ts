@@ -51,7 +51,7 @@ export async function status(paths: readonly string[], options: StatusOptions, s
 /** Looks until every cluster is healthy or the time is up, and tells meanwhile how those are that are not. */
 async function lookUntil(looks: readonly ClusterLook[], end: number, screen: Screen): Promise<readonly Looked[]> {
   let shown = "";
-  let looked = await whileWaiting("Reading what the replicas report", lookAtAll(looks), screen);
+  let looked = await whileWaiting("Checking the replicas' health", lookAtAll(looks), screen);
   for (; systemClock.now() < end; looked = await lookAtAll(looks)) {
     const ill = looked.filter(({ status }) => status.condition !== "healthy");
     if (ill.length === 0) break;
@@ -66,10 +66,10 @@ async function lookUntil(looks: readonly ClusterLook[], end: number, screen: Scr
 /** Shows how clusters are until the process is ended: redrawn in place on a terminal, elsewhere after each change. */
 async function watch(looks: readonly ClusterLook[], screen: Screen): Promise<never> {
   let shown = "";
-  let looked = await whileWaiting("Reading what the replicas report", lookAtAll(looks), screen);
+  let looked = await whileWaiting("Checking the replicas' health", lookAtAll(looks), screen);
   for (;;) {
     const text = textOf(looked, screen);
-    if (screen.interactive) screen.print(`${clearScreen}${text}\nCtrl-C ends this.\n`);
+    if (screen.interactive) screen.print(`${clearScreen}${text}\nPress Ctrl-C to exit.\n`);
     else if (text !== shown) screen.print(`${text}\n`);
     shown = text;
     await pause();

@@ -30,13 +30,18 @@ export function addOnGrants({ spec, file, allGrants }: Subject, { addOns }: Answ
   if ("refused" in addOns.granted) return [unknown(about, addOns.granted.refused)];
   const granted = addOns.granted.value;
   if (granted === undefined) {
-    const says = "need the keys of a cluster that runs: run this command again after the first apply";
+    const says = "need a running cluster's signing keys: run this command again after the first apply";
     return [{ state: "unknown", subject: about, says, commands: [] }];
   }
   const off = granteesOf(spec).filter((grantee) => !granted.includes(grantee));
   if (off.length === 0)
-    return [ok(about, `on: ${granted.join(", ")}. If one of them lacks a right, --grants prints the commands again`)];
-  const says = `off: ${off.join(", ")}. ${advice}. Add-ons that were applied start some minutes later`;
+    return [
+      ok(
+        about,
+        `granted: ${granted.join(", ")}. If one of them lacks a permission, --grants prints the commands again`,
+      ),
+    ];
+  const says = `not granted: ${off.join(", ")}. ${advice}. Applied add-ons start a few minutes after the grant`;
   const commands = [
     ...(granted.length === 0 ? trustCluster(spec, file) : []),
     ...off.flatMap((each) => provideAccount(spec, each)),

@@ -12,6 +12,6 @@ export function addressMoverRole({ spec }: Subject, { addressMover: role }: Answ
   if ("refused" in role) return [unknown(about, role.refused)];
   const has = addressMover.permissions.every((each) => role.value?.includes(each));
   if (has) return [ok(about, `${addressMover.id} exists`)];
-  const says = `${addressMover.id} does not exist. Terraform gives it to the replicas, on themselves only`;
+  const says = `${addressMover.id} does not exist. Terraform grants it to the replicas, for their own instances only`;
   return [missing(about, says, [createAddressMover(spec.project)])];
 }

@@ -13,7 +13,8 @@ export function network(subject: Subject, answers: Answers): readonly Finding[] 
   const { network: whole, subnetwork: part } = answers;
   if ("refused" in whole) return [unknown(about, whole.refused)];
   if (whole.value === undefined) {
-    const why = network.name === "default" ? ". An organization policy may keep new projects without it" : "";
+    const why =
+      network.name === "default" ? ". An organization policy may skip the default network in new projects" : "";
     return [missing(about, `${network.name} does not exist${why}`, [createNetwork(project, network.name)])];
   }
   if ("refused" in part) return [unknown("subnetwork", part.refused)];
@@ -45,7 +46,7 @@ function nat({ spec, file }: Subject, { nats }: Answers): readonly Finding[] {
   const serving = nats.value.filter(({ subnetworks }) => subnetworks?.includes(network.subnetwork) ?? true);
   const [other] = serving.filter(({ router }) => router !== gceName.nat(name));
   if (network.egress === "managedNat") {
-    if (other === undefined) return [ok("NAT", "the cluster makes its own, and no other one is in its way")];
+    if (other === undefined) return [ok("NAT", "the cluster creates its own, and no existing NAT conflicts with it")];
     const says = `the router ${other.router} has a NAT for ${network.subnetwork} already, and there can be only one. Set spec.network.egress: existingNat in ${file}`;
     return [missing("NAT", says)];
   }

@@ -16,7 +16,7 @@ export function quotas({ spec }: Subject, answers: Answers): readonly Finding[] 
     if (quota === undefined)
       return [
         unknown(`quota ${metric}`, {
-          reason: `Google names no limit for ${where}; ${amount} are needed`,
+          reason: `Google reports no limit for ${where}; ${amount} are needed`,
           apiOff: false,
         }),
       ];
@@ -26,5 +26,5 @@ export function quotas({ spec }: Subject, answers: Answers): readonly Finding[] 
     const raise = raiseQuota(spec.project, metric, region, usage + amount);
     return [missing("quota", says, [enableApis(spec.project, ["cloudquotas.googleapis.com"]), raise])];
   });
-  return findings.length > 0 ? findings : [ok("quotas", `there is room for the cluster in ${spec.region}`)];
+  return findings.length > 0 ? findings : [ok("quotas", `sufficient for the cluster in ${spec.region}`)];
 }

@@ -14,10 +14,10 @@ export const faultShape = z
     /** HTTP method; any without it. */
     method: z
       .string()
-      .regex(/^[A-Z]+$/, "is to be in capital letters")
+      .regex(/^[A-Z]+$/, "must be in capital letters")
       .optional(),
     /** A regular expression for paths with their queries. */
-    path: z.string().refine(isPattern, "is no regular expression").default("/"),
+    path: z.string().refine(isPattern, "is not a regular expression").default("/"),
     /** Which of the calls that match is the first to be struck. */
     nth: z.int().min(1).default(1),
     /** How many are struck from there on; 0: all, until the fault is cleared. */

@@ -39,13 +39,13 @@ function obstacle(planned: PlannedChange, deletion: boolean): string | undefined
   const isOptional = row?.optional?.includes(name) === true;
   const isOdd = importing !== null || deposed !== null || previousAddress !== null || !row;
   if (isOdd || (actions.join() === "delete" && !isOptional))
-    return "It is not as Quorate would have created it: remove it, or take it out of the state with `terraform state rm`";
+    return "It differs from what Quorate would create: delete it, or remove it from the state with `terraform state rm`";
   if (deletion && actions.length === 1) return undefined;
   if (actions.includes("create") && row.replaceable !== true && !isOptional)
-    return "A new one would not be the same: import it with Terraform if it still exists, or replace its replica with `quorate replace`";
+    return "Recreating it would not restore it: import it with Terraform if it still exists, or replace its replica with `quorate replace`";
   const stopping = rootsOf(change).filter((root) => row.changesLive?.includes(root) === false);
   if (stopping.length > 0)
-    return `Setting back ${stopping.join(", ")} stops the instance: replace the replica with \`quorate replace\`, or change it back by hand`;
+    return `Reverting ${stopping.join(", ")} stops the instance: replace the replica with \`quorate replace\`, or change it back by hand`;
   return undefined;
 }
 

@@ -11,7 +11,7 @@ export function unmanagedAttributes(resources: readonly StateResource[], configu
       .filter((key) => configured?.[key] === undefined && isSet(attributes[key]))
       .map(
         (key) =>
-          `${address} has ${key}, which should not be set; Terraform cannot take it away: empty it with gcloud or in the console`,
+          `${address} has ${key}, which should not be set; Terraform cannot remove it: clear it with gcloud or in the console`,
       );
   });
 }

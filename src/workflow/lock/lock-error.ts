@@ -41,7 +41,7 @@ export class LockUnconfirmedError extends Error {
     "Check the network and the access to the bucket of Terraform's state, then run the same command again";
 
   constructor(cause: unknown) {
-    const why = cause instanceof Error ? cause.message : "every answer came too late";
+    const why = cause instanceof Error ? cause.message : "every request timed out";
     super(`Terraform was not started, because this run could not renew its lock: ${why}`, { cause });
     this.name = "LockUnconfirmedError";
   }

@@ -15,7 +15,7 @@ export function refuseSameName(cluster: string, planned: readonly PlannedChange[
   throw new RunError(
     "name-taken",
     `The project has another cluster with the name ${cluster}, or what is left of one; nothing was changed`,
-    "Give this cluster another name in the file. If it is the same cluster, correct the region and the backend",
+    "Rename this cluster in the file. If it is the same cluster, correct the region and the backend",
     planned.flatMap(({ address, importing }) => (importing === null ? [] : [`${address}: ${importing} exists`])),
   );
 }

@@ -15,7 +15,7 @@ export function refuseStrangeHolder(topology: Topology, refreshed: readonly Reso
   throw new RunError(
     "drift",
     "The endpoint's IP is in use by something that is not in Terraform's state, and that may serve the cluster's clients",
-    "Do not delete it while clients need the API. If it belongs to this cluster, take it into the state with `terraform import`. If not, take the IP away from it, then run the command again",
+    "Do not delete it while clients need the API. If it belongs to this cluster, import it with `terraform import`. If not, detach the IP from it, then run the command again",
     users,
   );
 }

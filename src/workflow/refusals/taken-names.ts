@@ -17,8 +17,8 @@ export function refuseTakenNames(cluster: string, planned: readonly PlannedChang
   if (first === undefined) return;
   throw new RunError(
     "name-taken",
-    `The cluster ${first.owner} has resources with names that the cluster file of ${cluster} gives to replicas of its own; nothing was changed`,
-    "Give these replicas other names in the file; without names, they are named after their cluster",
+    `The cluster ${first.owner} has resources with names that the replicas of ${cluster} need; nothing was changed`,
+    "Rename these replicas in the file, or omit their names to derive them from the cluster's name",
     taken.map(({ change: { address, importing }, owner }) => `${address}: ${importing} belongs to ${owner}`),
   );
 }

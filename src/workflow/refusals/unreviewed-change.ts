@@ -2,7 +2,7 @@ import type { Violation } from "../../terraform/guard.ts";
 import { RunError } from "../run-error.ts";
 
 const somethingElse =
-  "Something else has names that this cluster needs. Remove it if nobody needs it, or change the names in the cluster file. If it belongs to this cluster, check the backend: the state may be elsewhere";
+  "Existing resources have names that this cluster needs. Delete them if they are unused, or change the names in the cluster file. If they belong to this cluster, check the backend: the state may be elsewhere";
 
 /** Why a step is not applied whose real plan holds more than was reviewed (R8). `remedy` is for changes of known resources. */
 export function unreviewedChange(message: string, remedy: string, violations: readonly Violation[]): RunError {

@@ -59,7 +59,7 @@ test("an apply that has only set drift back is no success, and says why the rest
   const applied = { kind: "applied", plan: { ...plan, diagnostics: [waiting] }, steps: "1. done" } as const;
   const outcome = { cluster, applied, reviewed: undefined, expected: true };
   const text = applySection(outcome, { formUrl: undefined, maxCharacters: 60_000 });
-  expect(text).toMatch(/^### ❌ prod: only set back/);
+  expect(text).toMatch(/^### ❌ prod: only reverted/);
   expect(text).toContain("no quorum");
 });
 

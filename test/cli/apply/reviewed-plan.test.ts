@@ -45,7 +45,7 @@ describe("what was reviewed, as `apply --plan` is told (D4)", () => {
 
   test.each([
     ["a file that is not there", () => join(directory, "none.json"), /none\.json cannot be read/],
-    ["something else", () => written("{}"), /plan\.json is no plan/],
+    ["something else", () => written("{}"), /plan\.json is not a plan file/],
     ["half a digest", () => "sha256:abc", /sha256:abc cannot be read/],
     ["the plan of another cluster", () => written(renderJson(plans.slice(1))), /has no plan of cluster prod/],
   ])("%s is an error that says so", async (_, named, message) => {

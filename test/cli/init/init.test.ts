@@ -74,8 +74,8 @@ describe("quorate init proposes what is there", () => {
 
   test("where nothing can be found out, what is missing is named, and nothing is written", async () => {
     const { code, said } = await run({ options: { yes: true } });
-    expect(said).toMatch(/--project: There is no project/);
-    expect(said).toMatch(/--allowed-cidr: The address of this machine on the internet could not/);
+    expect(said).toMatch(/--project: Missing project/);
+    expect(said).toMatch(/--allowed-cidr: This machine's public IP address could not/);
     expect(code).toBe(1);
     expect(await readdir(directory)).toEqual([]);
   });

@@ -22,7 +22,7 @@ test("D11: pools are rehearsed only with workloads", () => {
 });
 
 test.each([
-  ["cilium", /addons.charts is left out.*Flannel takes/],
+  ["cilium", /addons.charts is left out.*Flannel is used instead/],
   ["rook-ceph", /addons.persistentDisk is left out.*addons.charts/],
   ["ingress-nginx", /addons.cloudControllerManager is left out/],
 ])("D11: what %s needs from outside is left out, and said", async (name, said) => {
@@ -32,15 +32,15 @@ test.each([
 });
 
 test.each([
-  ["size: 3", "size: 1", /^Q135 .* they lose one$/],
-  ["size: 3", "size: 3\n      taints: [a=b:NoSchedule]", /^Q135 .* they lose one$/],
+  ["size: 3", "size: 1", /^Q135 .* the rehearsal kills one$/],
+  ["size: 3", "size: 3\n      taints: [a=b:NoSchedule]", /^Q135 .* the rehearsal kills one$/],
   ["size: 3", "size: 2", /^Q135 .* any zone$/],
   ["size: 3", "size: 12", /^$/],
   ["size: 3", "size: 13", /^Q135 .* at most 12$/],
   ["size: 3", "autoscale: { min: 0, max: 90 }", /^Q136 .* has the size 3$/],
   ["size: 3", "autoscale: { min: 5, max: 90 }", /^Q136 .* has the size 5$/],
   ["size: 3", "size: 3\n      serviceAccount: batch-nodes", /^Q136 The service account .* left out$/],
-  ["1.36.3", "1.35.1", /^Q136 .* the place of 1.35.1/],
+  ["1.36.3", "1.35.1", /^Q136 .* instead of 1.35.1/],
 ])("D11: to lose a zone, not with %j but %j", (piece, other, said) => {
   const file = clusterFile("a.yaml", whole.text.replace(piece, other));
   const { diagnostics } = rehearsedPart(file, { workloads, fault: "lose-zone" });
@@ -50,6 +50,6 @@ test.each([
 test("D11: a file without workers and network is refused before anything starts", async () => {
   const { said, codes } = await commandLine("rehearse", "examples/demo/one-replica.yaml", "--workloads");
   expect(codes).toEqual([1]);
-  expect(said).toContain("need a network of pods");
+  expect(said).toContain("need a pod network");
   expect(said).toContain("need two nodes");
 });

@@ -111,7 +111,7 @@ describe("faults that are injected (D10)", () => {
 
   test.each<[unknown, RegExp]>([
     [{ kind: "earthquake" }, /^kind: /],
-    [{ kind: "unavailable", path: "(" }, /^path: is no regular expression/],
+    [{ kind: "unavailable", path: "(" }, /^path: is not a regular expression/],
     [{ kind: "unavailable", nth: 0 }, /^nth: /],
     [{ kind: "in-use", carriedOut: true }, /^carriedOut: is only for/],
     [{ kind: "stock-out", late: true }, /^late: is only for/],

@@ -11,7 +11,7 @@ test("a checklist wraps what it says, but no command, and shows no control chara
       says: "some of the interfaces of Google are switched off",
       commands: [command],
     },
-    { state: "unknown", subject: "policies", says: "could not be asked: \u001b[2J no", commands: [] },
+    { state: "unknown", subject: "policies", says: "could not be checked: \u001b[2J no", commands: [] },
   ] as const;
   expect(renderChecklist(findings, { color: false, width: 50 })).toBe(
     [
@@ -19,7 +19,7 @@ test("a checklist wraps what it says, but no command, and shows no control chara
       "  ✗ APIs: some of the interfaces of Google are",
       "    switched off",
       `    ${command}`,
-      "  ? policies: could not be asked: \\u{1b}[2J no",
+      "  ? policies: could not be checked: \\u{1b}[2J no",
       "",
     ].join("\n"),
   );
