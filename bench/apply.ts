@@ -6,7 +6,7 @@ import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { parseDocument } from "yaml";
-import { ensureGoogleProvider } from "../scripts/ensure-google-provider.ts";
+import { ensureGoogleProvider, GOOGLE_PROVIDER_VERSION } from "../scripts/ensure-google-provider.ts";
 import type { JournalEntry } from "../src/local-cloud/journal.ts";
 import { startLocalCloud } from "../src/local-cloud/local-cloud.ts";
 import { wallMs } from "./measure.ts";
@@ -45,6 +45,7 @@ async function live(mode: string): Promise<void> {
     for (const [at, name] of files.entries()) {
       const document = parseDocument(await readFile(join(root, "examples", "demo", name), "utf8"));
       document.setIn(["spec", "endpoint", "loadBalancer"], mode);
+      document.setIn(["spec", "terraform", "googleProviderVersion"], GOOGLE_PROVIDER_VERSION);
       await writeFile(file, document.toString());
       const mark = cloud.journal().length;
       const args = [join(directory, "cli.js"), "apply", "cluster.yaml", "--yes"];

@@ -1,18 +1,19 @@
 import { mkdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { ensureGoogleProvider } from "../scripts/ensure-google-provider.ts";
+import { ensureDefaultProvider } from "../scripts/ensure-default-provider.ts";
 import { parseClusterFile } from "../src/cluster/parse.ts";
 import { desiredControlPlane } from "../src/constructs/desired.ts";
 import { stackSettings, synth } from "../src/constructs/synth.ts";
 import { startLocalCloud } from "../src/local-cloud/local-cloud.ts";
 import { findTerraform } from "../src/terraform/binary.ts";
+import { providerIsolation } from "../src/terraform/environment.ts";
 import { type Command, wallMs } from "./measure.ts";
 
 const file = join(import.meta.dirname, "..", "examples", "demo", "three-replicas.yaml");
 
 /**
  * A real `terraform plan` that creates three replicas, on a local cloud that runs until `close`; undefined where there is
- * no Terraform.
+ * no Terraform or no provider.
  */
 export async function terraformPlan(
   directory: string,
@@ -21,7 +22,8 @@ export async function terraformPlan(
   if (found === undefined) return undefined;
   const { spec } = parseClusterFile(await readFile(file, "utf8"), file);
   if (spec === undefined) throw new Error(`${file} has errors`);
-  const provider = await ensureGoogleProvider({ log: (line) => console.error(line) });
+  const provider = await ensureDefaultProvider(console.error);
+  if (provider === undefined) return undefined;
   const cloud = await startLocalCloud();
   const cwd = join(directory, "terraform");
   const settings = { ...stackSettings(spec), backend: { kind: "local", path: "." } } as const;
@@ -36,7 +38,7 @@ export async function terraformPlan(
     program: found.path,
     args: [...args, "-input=false"],
     cwd,
-    env,
+    env: args[0] === "init" ? env : { ...env, ...providerIsolation(env) },
   });
   await wallMs(terraform("init"));
   return { command: terraform("plan"), close: () => cloud.stop() };

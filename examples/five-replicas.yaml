@@ -76,4 +76,4 @@ spec:
     backend:
       kind: gcs
       bucket: acme-quorate
-    googleProviderVersion: 6.50.0
+    googleProviderVersion: 7.33.0

@@ -5,14 +5,13 @@
 import { chmod, writeFile } from "node:fs/promises";
 import { join, relative } from "node:path";
 import { type LocalCloud, startLocalCloud } from "../src/local-cloud/local-cloud.ts";
-import { findTerraform } from "../src/terraform/binary.ts";
 import { CommandLine } from "./demo/command-line.ts";
 import { takeFolder } from "./demo/folder.ts";
 import { journalFacts } from "./demo/journal-facts.ts";
 import { Page } from "./demo/page.ts";
 import { summarize } from "./demo/summary.ts";
+import { demoToolchain, type Toolchain } from "./demo/toolchain.ts";
 import { DemoError, type Turn, type TurnResult, takeTurn } from "./demo/turn.ts";
-import { ensureGoogleProvider, GOOGLE_PROVIDER_VERSION } from "./ensure-google-provider.ts";
 
 const root = join(import.meta.dirname, "..");
 const directory = join(root, ".quorate", "demo");
@@ -39,42 +38,39 @@ async function play(): Promise<boolean> {
     "Terraform and the google provider are real. Google Cloud is a local one in this process, and the\n" +
       "control planes on its instances are simulated. No account is needed, and Google is never called.\n",
   );
-  const terraform = await findTerraform();
-  page.line(`  ${terraform.product.padEnd(12)} ${terraform.version}, ${terraform.path}`);
-  const provider = await ensureGoogleProvider({
-    log: (line) => (page.terminal ? page.passing(`  ${line}`) : page.line(`  ${line}`)),
-  });
-  const origin = provider.source === "build" ? "built from its Go module" : "from Terraform's registry";
-  page.line(`  ${"provider".padEnd(12)} hashicorp/google ${GOOGLE_PROVIDER_VERSION}, ${origin}`);
+  const toolchain = await demoToolchain((line) => (page.terminal ? page.passing(`  ${line}`) : page.line(`  ${line}`)));
+  const { product, version, path } = toolchain.terraform;
+  page.line(`  ${product.padEnd(12)} ${version}, ${path}`);
+  page.line(`  ${"provider".padEnd(12)} hashicorp/google ${toolchain.providerVersion}, from ${toolchain.origin}`);
 
   const folder = await takeFolder(directory);
   try {
-    await writeShortcut(provider.environment);
-    return await playOn(folder.cloudDirectory, provider.environment);
+    await writeShortcut(toolchain.environment);
+    return await playOn(folder.cloudDirectory, toolchain);
   } finally {
     folder.release();
   }
 }
 
-async function playOn(cloudDirectory: string, provider: Readonly<Record<string, string>>): Promise<boolean> {
+async function playOn(cloudDirectory: string, toolchain: Toolchain): Promise<boolean> {
   const cloud = await startLocalCloud({ directory: cloudDirectory });
   page.line(`  ${"cloud".padEnd(12)} ${cloud.url}, kept in ${shownDirectory}/`);
   const colors: Record<string, string> = page.paint.isColorSupported ? { FORCE_COLOR: "1" } : {};
-  const environment = { ...cloud.environment(), ...provider, ...colors };
+  const environment = { ...cloud.environment(), ...toolchain.environment, ...colors };
   const quorate = new CommandLine({ directory, environment });
   for (const signal of ["SIGINT", "SIGTERM"] as const) process.on(signal, () => quorate.interrupt(signal));
   try {
-    return await playTurns(cloud, quorate);
+    return await playTurns(cloud, quorate, toolchain.providerVersion);
   } finally {
     await cloud.stop();
   }
 }
 
-async function playTurns(cloud: LocalCloud, quorate: CommandLine): Promise<boolean> {
+async function playTurns(cloud: LocalCloud, quorate: CommandLine, providerVersion: string): Promise<boolean> {
   const done: (Turn & TurnResult)[] = [];
   for (const turn of turns) {
     page.heading(`${done.length + 1} of ${turns.length}: ${turn.title}`);
-    done.push({ ...turn, ...(await takeTurn(turn, { page, quorate, directory, shownDirectory })) });
+    done.push({ ...turn, ...(await takeTurn(turn, { page, quorate, directory, shownDirectory, providerVersion })) });
   }
   page.heading("What happened");
   const kept = summarize(page, done, journalFacts(cloud.journal(), "demo"));

@@ -95,8 +95,7 @@ async function toolchain(): Promise<Tally> {
   const { path, product, version } = await findTerraform();
   console.log(`${product} ${version} (${path})`);
   const provider = await ensureGoogleProvider({ log: (line) => console.log(line) });
-  Object.assign(environment, provider.environment);
-  console.log(provider.source === "build" ? `built below ${provider.directory}` : "from Terraform's registry");
+  console.log(`built below ${provider.directory}`);
   return pass;
 }
 

@@ -17,4 +17,3 @@ spec:
     allowedCidrs: [203.0.113.0/24]
   terraform:
     backend: { kind: gcs, bucket: acme-quorate }
-    googleProviderVersion: 5.39.0

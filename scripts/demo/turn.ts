@@ -1,6 +1,7 @@
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { stripVTControlCharacters } from "node:util";
+import { pinnedVersion } from "../../src/terraform/google-provider.ts";
 import type { CommandLine, Outcome } from "./command-line.ts";
 import type { Page } from "./page.ts";
 
@@ -28,6 +29,7 @@ export interface Stage {
   readonly directory: string;
   /** The same, as people are told of it. */
   readonly shownDirectory: string;
+  readonly providerVersion: string;
 }
 
 /** A command that did not end as it should. */
@@ -74,10 +76,11 @@ async function expecting(run: Promise<Outcome>, command: string, code: number): 
 }
 
 /** Writes the cluster file, and shows all of it when it is new, otherwise the lines that come and go. */
-async function editFile({ source }: Turn, { page, directory, shownDirectory }: Stage): Promise<void> {
+async function editFile({ source }: Turn, { page, directory, shownDirectory, providerVersion }: Stage): Promise<void> {
   const path = join(directory, file);
   const before = linesOf(await readFile(path, "utf8").catch(() => ""));
-  const text = await readFile(source, "utf8");
+  const named = providerVersion === pinnedVersion ? "" : `    googleProviderVersion: ${providerVersion}\n`;
+  const text = (await readFile(source, "utf8")).replace("  terraform:\n", `$&${named}`);
   await writeFile(path, text);
   const after = linesOf(text);
   page.line(`${before.length === 0 ? "The cluster is one file" : "The file changes"}, ${shownDirectory}/${file}:\n`);

@@ -44,11 +44,11 @@ export function isGoAtLeast(actual: string, required: string): boolean {
 }
 
 /**
- * Finds Go and checks its age. `what` needs it, such as "the google provider"; `otherwise` is what would do without.
+ * Finds Go and checks its age. `what` needs it, such as "the google provider".
  * Throws BuildError (`missing-go`, `old-go`).
  */
-export async function findGo(required: string, what: string, otherwise = ""): Promise<GoToolchain> {
-  const remedy = `Install Go ${required} or newer from https://go.dev/dl/${otherwise && `, or ${otherwise}`}.`;
+export async function findGo(required: string, what: string): Promise<GoToolchain> {
+  const remedy = `Install Go ${required} or newer from https://go.dev/dl/.`;
   let stdout: string;
   try {
     ({ stdout } = await promisify(execFile)("go", ["env", "-json", "GOVERSION", "GOHOSTOS", "GOHOSTARCH"], {

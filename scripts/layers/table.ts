@@ -55,7 +55,7 @@ const edges = {
   // `terraform`: how its runs are set up is the same for both front ends.
   adapters: {
     imports: ["cluster", "topology", "plan", "doctor", "constructs", "propose", "terraform", "google", "workflow"],
-    modules: [...anyBuiltin, "@peculiar/x509", "reflect-metadata", "zod"],
+    modules: [...anyBuiltin, "@peculiar/x509", "fflate", "gaxios", "reflect-metadata", "zod"],
   },
   action: {
     imports: [

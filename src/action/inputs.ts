@@ -1,9 +1,9 @@
 import { getBooleanInput, getInput, getMultilineInput } from "@actions/core";
+import type { Release } from "../adapters/toolchain/install-terraform.ts";
 import { type Command, commands } from "../github/intent.ts";
 import { type NamedBackend, parseBackends } from "./files/backends.ts";
 import { InputError } from "./input-error.ts";
 import { parseRequirements, type Requirement } from "./requirements/requirement.ts";
-import type { Release } from "./terraform/install-terraform.ts";
 import { wantedRelease } from "./terraform/terraform-release.ts";
 
 /** What the workflow sets, as action.yml describes it. */

@@ -1,6 +1,7 @@
 import { join } from "node:path";
 import { ClusterAccess } from "../adapters/cluster-access.ts";
 import { TerraformRuns } from "../adapters/terraform-runs.ts";
+import { provideTerraform } from "../adapters/toolchain/provide-terraform.ts";
 import type { ClusterSpec } from "../cluster/cluster-spec.ts";
 import { isUserError } from "../cluster/user-error.ts";
 import { attemptHasEnded } from "../github/workflow/attempt.ts";
@@ -8,11 +9,11 @@ import type { ChangeRequest } from "../plan/request.ts";
 import type { WorkflowAttempt } from "../workflow/lock/lock-record.ts";
 import type { Storage } from "../workflow/ports.ts";
 import type { Verified } from "../workflow/verify.ts";
-import { workDirectory } from "./directories.ts";
+import { log } from "./annotate.ts";
+import { terraformDirectories, workDirectory } from "./directories.ts";
 import { InputError } from "./input-error.ts";
 import type { Trouble } from "./planned.ts";
 import type { Run } from "./run.ts";
-import { provideTerraform } from "./terraform/provide-terraform.ts";
 
 /**
  * Access to clusters whose state is in a bucket. A state on the runner's disk would be gone with the job, and be wherever
@@ -66,7 +67,11 @@ export class Live {
 
   async #provide(): Promise<TerraformRuns> {
     const { github, inputs, kill } = this.#run;
-    const binary = await provideTerraform(this.#env, inputs.terraform);
+    const binary = await provideTerraform(this.#env, {
+      ...terraformDirectories(this.#env),
+      wanted: inputs.terraform,
+      log,
+    });
     const folder = workDirectory(this.#env);
     const directories = { verify: join(folder, "plan"), apply: folder };
     const hasEnded = (workflow: WorkflowAttempt) => attemptHasEnded(github, workflow);

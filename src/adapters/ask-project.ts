@@ -23,6 +23,8 @@ import { TerraformError } from "../terraform/terraform-error.ts";
 import { endpointTraits } from "../topology/endpoint/endpoint.ts";
 import { addressMover } from "../topology/names.ts";
 import { parseStatus, statusAttribute } from "../topology/status-report.ts";
+import { pinned } from "./toolchain/install-terraform.ts";
+import { isInstallable } from "./toolchain/provide-terraform.ts";
 
 /**
  * Asks everything that `examine` wants to know, at the same time. A refusal is an answer. Throws where there are no valid
@@ -109,9 +111,16 @@ async function existingInstances(
 /** Terraform, and whether it may run this version of the google provider. */
 async function terraformOf(provider: string, env: NodeJS.ProcessEnv): Promise<Answers["terraform"]> {
   try {
-    const { product, version, path } = await findTerraform(env);
-    providerLock(product, provider, env);
-    return { found: `${product} ${version} (${path}), for the google provider ${provider}` };
+    const binary = await findTerraform(env).catch((error: unknown) => {
+      if (!isInstallable(error, env)) throw error;
+      return undefined;
+    });
+    providerLock(binary?.product ?? "terraform", provider, env);
+    const engine =
+      binary === undefined
+        ? `none on the PATH; Quorate will install Terraform ${pinned.version} by checksum`
+        : `${binary.product} ${binary.version} (${binary.path})`;
+    return { found: `${engine}, for the google provider ${provider}` };
   } catch (error) {
     if (!(error instanceof TerraformError)) throw error;
     return { problem: error.message, remedy: error.remedy };

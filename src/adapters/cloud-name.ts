@@ -1,6 +1,5 @@
 import { endpoints } from "../google/endpoints.ts";
-
-const here = ["127.0.0.1", "localhost", "[::1]"];
+import { localCloudUrl } from "../terraform/environment.ts";
 
 interface CloudName {
   /** For people, who must not take one cloud for the other: "Google Cloud". */
@@ -13,6 +12,6 @@ interface CloudName {
 export function cloudName(env: Readonly<Record<string, string | undefined>>): CloudName {
   const { compute } = endpoints(env);
   const { hostname, host } = URL.canParse(compute) ? new URL(compute) : { hostname: compute, host: compute };
-  if (here.includes(hostname)) return { name: "LOCAL CLOUD on this machine", isLocal: true };
+  if (localCloudUrl(env) !== undefined) return { name: "LOCAL CLOUD on this machine", isLocal: true };
   return { name: hostname.endsWith(".googleapis.com") ? "Google Cloud" : `the cloud at ${host}`, isLocal: false };
 }

@@ -3,7 +3,7 @@ import type { ClusterSpec } from "../cluster/cluster-spec.ts";
 import { statePrefix } from "../constructs/synth.ts";
 import type { Plan } from "../plan/plan.ts";
 import type { TerraformBinary } from "../terraform/binary.ts";
-import { Terraform } from "../terraform/terraform.ts";
+import { type ProviderFallback, Terraform } from "../terraform/terraform.ts";
 import { type ApplyOptions, apply } from "../workflow/apply.ts";
 import type { Owner, Storage } from "../workflow/ports.ts";
 import { type Verified, type VerifyOptions, verify } from "../workflow/verify.ts";
@@ -15,6 +15,7 @@ import { newRun, systemClock } from "./system.ts";
 export interface TerraformRunsOptions {
   readonly access: ClusterAccess;
   readonly binary: TerraformBinary;
+  readonly providerFallback?: ProviderFallback | undefined;
   /** Where Terraform works, with a folder for each cluster below. */
   readonly directories: { readonly verify: string; readonly apply: string };
   /** Ends Terraform at once, wherever it is. */
@@ -54,13 +55,14 @@ export class TerraformRuns {
   }
 
   #given(spec: ClusterSpec, what: "verify" | "apply", env: Readonly<Record<string, string>> = {}) {
-    const { access, binary, directories, kill } = this.#options;
+    const { access, binary, directories, kill, providerFallback } = this.#options;
     return {
       storage: access.storage(spec),
       cloud: access.cloud(spec),
       clock: systemClock,
       directory: join(directories[what], statePrefix(spec)),
-      terraform: (directory, signal, more = {}) => new Terraform({ binary, directory, env, signal, kill, ...more }),
+      terraform: (directory, signal, more = {}) =>
+        new Terraform({ binary, directory, env, signal, kill, providerFallback, ...more }),
     } satisfies Pick<ApplyOptions, Exclude<Given, "owner">>;
   }
 }

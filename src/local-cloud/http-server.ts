@@ -16,6 +16,8 @@ export async function listen(at: number | string, answer: (request: Request) => 
   });
   // As Google's front end does: a client that reuses a connection must not find it closed at that very moment.
   server.keepAliveTimeout = keepAliveMs;
+  // Quorate makes the local cloud the provider's proxy. A refusal ends a call to Google at once; a closed connection is retried.
+  server.on("connect", (_, socket) => socket.on("error", () => undefined).end("HTTP/1.1 403 Forbidden\r\n\r\n"));
   await new Promise<void>((resolve, reject) => {
     server.once("error", reject);
     if (typeof at === "string") server.listen(at, resolve);

@@ -108,6 +108,7 @@ export function environmentOf(url: string): Record<string, string> {
     GOOGLE_COMPUTE_CUSTOM_ENDPOINT: `${url}/compute/v1/`,
     GOOGLE_SECRET_MANAGER_CUSTOM_ENDPOINT: `${url}/v1/`,
     GOOGLE_IAM_CUSTOM_ENDPOINT: `${url}/`,
+    GOOGLE_IAM_BETA_CUSTOM_ENDPOINT: `${url}/v1/`,
     GOOGLE_RESOURCE_MANAGER_CUSTOM_ENDPOINT: `${url}/`,
     GOOGLE_SERVICE_USAGE_CUSTOM_ENDPOINT: `${url}/v1/`,
   };

@@ -2,9 +2,9 @@ import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import type { TerraformBinary } from "./binary.ts";
 import { classify } from "./classify.ts";
-import { terraformEnvironment } from "./environment.ts";
+import { providerIsolation, terraformEnvironment } from "./environment.ts";
 import { refuseForeignLocks } from "./foreign-providers.ts";
-import { knowsUnpacked, providerLock } from "./google-provider.ts";
+import { hashesVariable, knowsUnpacked, providerLock } from "./google-provider.ts";
 import { type ChangeCounts, parseDiagnostic, parseMessage, type TerraformEvent } from "./message.ts";
 import { parsePlan, type TerraformPlan } from "./plan-json.ts";
 import { type Ended, run } from "./process.ts";
@@ -29,6 +29,22 @@ export interface TerraformOptions {
   permit?(): Promise<void>;
   /** Who locks the state: the caller, or Terraform, which waits this many seconds for it. Terraform, without waiting, by default. */
   readonly stateLock?: StateLocking;
+  readonly providerFallback?: ProviderFallback | undefined;
+}
+
+/** A folder for `init -plugin-dir` with one build of the google provider, and that build's `h1:` hash. */
+export interface ProviderMirror {
+  readonly directory: string;
+  readonly hash: string;
+}
+
+/** A second source of one version of the provider, for when the registry cannot be reached. */
+export interface ProviderFallback {
+  readonly version: string;
+  /** Returns the mirror if an earlier run has installed it. The registry is then not tried again. */
+  cached(): ProviderMirror | undefined;
+  /** Returns undefined if this source is not available either. */
+  install(): Promise<ProviderMirror | undefined>;
 }
 
 export type StateLocking = "held-by-caller" | { readonly waitSeconds: number };
@@ -65,7 +81,23 @@ export class Terraform {
    * fail, and nothing of that one is run. Throws what `providerLock` throws, too.
    */
   async init(options: InitOptions): Promise<void> {
-    const { binary, directory, env } = this.#options;
+    const { providerFallback } = this.#options;
+    const fallback = providerFallback?.version === options.googleProviderVersion ? providerFallback : undefined;
+    const cached = fallback?.cached();
+    try {
+      await this.#init(options, cached);
+    } catch (error) {
+      const isUnreachable =
+        cached === undefined && error instanceof TerraformError && error.code === "missing-provider";
+      const installed = isUnreachable ? await fallback?.install() : undefined;
+      if (installed === undefined) throw error;
+      await this.#init(options, installed);
+    }
+  }
+
+  async #init(options: InitOptions, mirror: ProviderMirror | undefined): Promise<void> {
+    const { binary, directory } = this.#options;
+    const env = { ...this.#options.env, ...(mirror && { [hashesVariable]: mirror.hash }) };
     const version = options.googleProviderVersion;
     this.#refuseIfStopped("init", this.#options.signal);
     const lock = version === null ? "" : providerLock(binary.product, version, { ...process.env, ...env });
@@ -81,7 +113,8 @@ export class Terraform {
       ([key, value]) => `-backend-config=${key}=${value}`,
     );
     const reconfigure = options.reconfigure ? ["-reconfigure"] : [];
-    const how = ["-input=false", "-no-color", "-lockfile=readonly", ...reconfigure, ...settings];
+    const source = mirror === undefined ? [] : [`-plugin-dir=${mirror.directory}`];
+    const how = ["-input=false", "-no-color", "-lockfile=readonly", ...source, ...reconfigure, ...settings];
     await this.#text(["init", ...how, ...this.#locking()]);
   }
 
@@ -160,10 +193,12 @@ export class Terraform {
     this.#refuseIfStopped(args[0] ?? "", signal);
     await this.#options.permit?.();
     this.#refuseIfStopped(args[0] ?? "", signal);
+    // `init` starts no provider, and needs the user's own proxy to reach the registry.
+    const isolation = args[0] === "init" ? {} : providerIsolation({ ...process.env, ...env });
     try {
       return await run(binary.path, args, {
         cwd: directory,
-        env: terraformEnvironment(process.env, env),
+        env: terraformEnvironment(process.env, { ...env, ...isolation }),
         signal,
         kill,
         ...(onLine === undefined ? {} : { onLine }),

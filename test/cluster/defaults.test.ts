@@ -53,7 +53,7 @@ test("the shortest file gets every default", () => {
     },
     etcd: { topology: "stacked", quorumReads: true, disk: { sizeGb: 50 } },
     workers: [],
-    terraform: { backend: { kind: "local", path: ".quorate" }, googleProviderVersion: "6.50.0" },
+    terraform: { backend: { kind: "local", path: ".quorate" }, googleProviderVersion: "7.33.0" },
   });
 });
 

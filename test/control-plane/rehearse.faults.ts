@@ -11,12 +11,13 @@ const root = join(import.meta.dirname, "../..");
 const directory = mkdtempSync(join(tmpdir(), "quorate-rehearsal-"));
 afterAll(() => rmSync(directory, { recursive: true, force: true }));
 
-const example = (name: string) => readFileSync(join(root, "examples", `${name}.yaml`), "utf8");
-// These tests have one version of the provider.
-const apart = example("external-etcd").replace(
-  "  terraform:\n",
-  `$&    googleProviderVersion: ${GOOGLE_PROVIDER_VERSION}\n`,
-);
+// The suite runs the provider that was built here.
+const example = (name: string) =>
+  readFileSync(join(root, "examples", `${name}.yaml`), "utf8").replace(
+    "  terraform:\n",
+    `$&    googleProviderVersion: ${GOOGLE_PROVIDER_VERSION}\n`,
+  );
+const apart = example("external-etcd");
 const demo = { name: "demo", before: example("demo/one-replica"), after: example("demo/three-replicas") };
 /** The example without its second replica, and as it is. */
 const withNodes = { name: "apart", before: apart.replace(/ {6}- zone: \S+\n(?= {2}endpoint)/, ""), after: apart };

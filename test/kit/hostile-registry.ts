@@ -28,7 +28,6 @@ export async function openHostileRegistry(): Promise<HostileRegistry> {
   await writeFile(program, `#!/bin/sh\nenv > '${traces}/ran'\n`);
   await chmod(program, 0o755);
   const google = await ensureGoogleProvider({ log: () => undefined });
-  if (google.source !== "build") throw new Error("set QUORATE_PROVIDER=build: the mirror needs a provider of its own");
   // Terraform follows a link in a mirror only where it stands for one platform.
   const release = join("registry.terraform.io/hashicorp/google", GOOGLE_PROVIDER_VERSION);
   await mkdir(join(directory, "mirror", release), { recursive: true });

@@ -24,7 +24,7 @@ export function providerEnvironment(
   google: GoogleProviderSource,
   types: "of clusters" | "all",
 ): Record<string, string> {
-  const { environment } = google.source === "build" && types === "of clusters" ? google.lean : google;
+  const { environment } = types === "of clusters" ? google.lean : google;
   const clusters = { GOOGLE_PROVIDER_RESOURCE_TYPES: [...Object.values(resourceType), volumeType.region].join(",") };
   return {
     ...environment,

@@ -6,11 +6,20 @@ import { validFile } from "../kit/cluster/valid-file.ts";
 const h1 = `h1:${"A".repeat(43)}=`;
 
 describe("R19: the lock file names one provider, by its checksums", () => {
-  test("the pinned release is locked without any setting, by the sums of all its archives", () => {
-    const lock = providerLock("terraform", pinnedVersion, {});
-    expect(lock.match(/^provider /gm)).toHaveLength(1);
-    expect(lock).toContain('provider "registry.terraform.io/hashicorp/google" {');
-    expect(lock.match(/"zh:[0-9a-f]{64}"/g)).toHaveLength(12);
+  test.each(["5.39.0", "6.50.0", pinnedVersion])("%s is locked without any setting, for each registry", (version) => {
+    const [terraform = "", tofu = ""] = (["terraform", "tofu"] as const).map((each) => providerLock(each, version, {}));
+    expect(terraform.match(/^provider .*/gm)).toEqual(['provider "registry.terraform.io/hashicorp/google" {']);
+    expect(tofu.match(/^provider .*/gm)).toEqual(['provider "registry.opentofu.org/hashicorp/google" {']);
+    const sums = [terraform, tofu].map((lock) => lock.match(/"zh:[0-9a-f]{64}"/g) ?? []);
+    for (const each of sums) expect(each.length).toBeGreaterThanOrEqual(10);
+    expect(new Set(sums.flat()).size).toBe(sums.flat().length);
+  });
+
+  test.each(["terraform", "tofu"] as const)("D15: hashes of an earlier default do not stop %s", (product) => {
+    const earlier = providerLock(product, "6.50.0", {}).match(/zh:\w+/g) ?? [];
+    const env = { [hashesVariable]: [h1, ...earlier].join(" ") };
+    expect(providerLock(product, pinnedVersion, env)).toBe(providerLock(product, pinnedVersion, {}));
+    expect(providerLock(product, "6.50.0", env)).toContain(h1);
   });
 
   test("the pinned release is the one that cluster files have unless they name another", () => {
@@ -20,7 +29,7 @@ describe("R19: the lock file names one provider, by its checksums", () => {
 
   test.each([
     ["another version", "terraform", "6.49.0"],
-    ["OpenTofu's registry, whose archives are other ones", "tofu", pinnedVersion],
+    ["another version for OpenTofu", "tofu", "7.32.0"],
   ] as const)("%s is not run without checksums of the operator's", (_, product, version) => {
     expect(() => providerLock(product, version, {})).toThrow(expect.objectContaining({ code: "unpinned-provider" }));
     const lock = providerLock(product, version, { [hashesVariable]: `\n ${h1}\n` });

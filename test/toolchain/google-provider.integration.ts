@@ -65,7 +65,6 @@ describe("R19: no provider runs but the one whose checksum is known", () => {
     "with the checksum of its archive alone it is installed from that archive, and from no other",
     async () => {
       const provider = await ensureGoogleProvider({ log: () => undefined });
-      if (provider.source !== "build") return;
       const packed = join(directory, "mirror", "registry.terraform.io", "hashicorp", "google");
       await mkdir(packed, { recursive: true });
       const platform = basename(dirname(provider.program));

@@ -4,6 +4,7 @@ import { afterAll, beforeAll, describe, expect, test } from "@jest/globals";
 import { clusterText, project } from "../kit/cluster/cluster-text.ts";
 import { tenMistakes } from "../kit/cluster/ten-mistakes.ts";
 import { ask, compute, expectedRest, restOf } from "../kit/journal/inventory.ts";
+import { startReleaseMirror } from "../kit/release-mirror.ts";
 import type { Ended } from "../kit/run/run.ts";
 import { patience, Workbench } from "../kit/run/workbench.ts";
 
@@ -55,11 +56,13 @@ describe("before anything is started", () => {
   );
 
   test(
-    "without Terraform, an apply says how to get it and makes no call",
+    "without Terraform and a way to download it, an apply says how to get it and makes no call",
     async () => {
       const before = bench.barrier.calls.length;
-      const { stderr } = await refusedApply("b", { PATH: dirname(process.execPath) });
-      expect(stderr).toMatch(/Neither terraform nor tofu is on the PATH.*\[missing-binary\]/);
+      const mirror = await startReleaseMirror(Buffer.from(""), []);
+      const env = { PATH: dirname(process.execPath), QUORATE_TERRAFORM_MIRROR: mirror.url };
+      const { stderr } = await refusedApply("b", env).finally(() => mirror.close());
+      expect(stderr).toMatch(/Terraform cannot be downloaded from.*\[download-failed\]/s);
       expect(stderr).toMatch(/Install Terraform/);
       expect(bench.barrier.calls).toHaveLength(before);
     },

@@ -10,21 +10,21 @@ import type { TerraformRuns } from "../../adapters/terraform-runs.ts";
 import type { Diagnostic } from "../../cluster/diagnostic.ts";
 import { diagnose } from "../../cluster/problem.ts";
 import { isUserError } from "../../cluster/user-error.ts";
-import { findTerraform, type TerraformBinary } from "../../terraform/binary.ts";
+import type { TerraformBinary } from "../../terraform/binary.ts";
 import { whyMissing } from "../../workflow/existing-cluster.ts";
 import type { VerifyOptions } from "../../workflow/verify.ts";
 import { ProgressPrinter } from "../apply/progress-printer.ts";
 import { refuseOtherRelease } from "../local/other-release.ts";
 import type { Screen } from "../screen.ts";
 import { stopOnSignals } from "../stop.ts";
-import { terraformRuns } from "../terraform-runs.ts";
+import { cliTerraform, terraformRuns } from "../terraform-runs.ts";
 import { type ClusterPlan, type ClusterPlans, planOf } from "./plan-clusters.ts";
 
 /** Verified plans: on refreshed state and live health, with Terraform's own plan of each first step. Changes nothing. */
 export async function verifyPlans(paths: readonly string[], screen: Screen): Promise<ClusterPlans> {
   const files = await readClusterFiles(paths);
   await refuseOtherRelease(process.env);
-  const binary = await findTerraform();
+  const binary = await cliTerraform(screen);
   return {
     plans: verifyInTurn(files.filter(isValid), binary, screen),
     diagnostics: diagnosticsOf(files.filter(isBad)),
@@ -34,7 +34,7 @@ export async function verifyPlans(paths: readonly string[], screen: Screen): Pro
 
 async function* verifyInTurn(files: readonly ClusterFile[], binary: TerraformBinary, screen: Screen) {
   const stop = stopOnSignals(screen);
-  const runs = terraformRuns(binary, stop);
+  const runs = terraformRuns(binary, stop, screen);
   const progress = ProgressPrinter.besideResult(screen);
   try {
     for (const file of files) {

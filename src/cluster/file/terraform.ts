@@ -27,7 +27,7 @@ const schema = z
       title: "Google provider version",
       description: "Exact version of Terraform's google provider, so that plan and apply use the same one.",
       pattern: providerPattern,
-    }).default("6.50.0"),
+    }).default("7.33.0"),
   })
   .meta({ title: "Terraform", description: "State and provider." });
 

@@ -7,7 +7,7 @@ const number = "(0|[1-9][0-9]{0,5})";
 const exact = new RegExp(`^${number}\\.${number}\\.${number}$`);
 
 export const kubernetesPattern = `^1\\.(${minors.join("|")})\\.${number}$`;
-export const providerPattern = `^[56]\\.${number}\\.${number}$`;
+export const providerPattern = `^[567]\\.${number}\\.${number}$`;
 
 /** What is wrong with a Kubernetes version; undefined when Quorate supports it. */
 export function kubernetesVersionProblem(version: string): Problem | undefined {
@@ -25,8 +25,8 @@ export function providerVersionProblem(version: string): Problem | undefined {
   if (new RegExp(providerPattern).test(version)) return undefined;
   return {
     code: "Q032",
-    message: `${quote(version)} is not an exact version of the google provider's major versions 5 or 6`,
-    remedy: "Write one version in full, such as 6.50.0, so that plan and apply run the same provider",
+    message: `${quote(version)} is not an exact version of the google provider's major versions 5, 6 or 7`,
+    remedy: "Write one version in full, such as 7.33.0, so that plan and apply run the same provider",
   };
 }
 

@@ -1,6 +1,7 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "@jest/globals";
-import { pinned, wantedRelease } from "../../../src/action/terraform/terraform-release.ts";
+import { wantedRelease } from "../../../src/action/terraform/terraform-release.ts";
+import { pinned } from "../../../src/adapters/toolchain/install-terraform.ts";
 
 const sum = "a".repeat(64);
 

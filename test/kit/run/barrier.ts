@@ -43,6 +43,8 @@ export class Barrier {
   readonly url: string;
   /** Those that have come, reads and all. */
   readonly calls: Pick<PassingCall, "method" | "path">[] = [];
+  /** The hosts, with ports, to which clients have asked for a tunnel. None gets one. */
+  readonly tunnels: string[] = [];
   readonly #server: Server;
   readonly #target: string;
   readonly #agent = new Agent({ keepAlive: true });
@@ -64,6 +66,11 @@ export class Barrier {
     await once(server, "listening");
     const barrier = new Barrier(server, target);
     server.on("request", (incoming, response) => void barrier.#pass(incoming, response));
+    // As the local cloud does when it is used as a proxy.
+    server.on("connect", ({ url = "" }, socket) => {
+      barrier.tunnels.push(url);
+      socket.on("error", () => undefined).end("HTTP/1.1 403 Forbidden\r\n\r\n");
+    });
     return barrier;
   }
 

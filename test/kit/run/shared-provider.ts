@@ -1,4 +1,5 @@
 import { tmpdir } from "node:os";
+import { providerIsolation } from "../../../src/terraform/environment.ts";
 import { killTree } from "./process-tree.ts";
 import { Run } from "./run.ts";
 
@@ -36,7 +37,11 @@ export class SharedProvider {
 
   async #serve(): Promise<void> {
     const env = this.#environment;
-    const run = new Run(this.#program, ["-debug"], { cwd: tmpdir(), env, timeoutMs: longestLifeMs });
+    const run = new Run(this.#program, ["-debug"], {
+      cwd: tmpdir(),
+      env: { ...env, ...providerIsolation(env) },
+      timeoutMs: longestLifeMs,
+    });
     this.#run = run;
     env["TF_REATTACH_PROVIDERS"] = await run.until("it could be attached", () => attachment.exec(run.output)?.[1]);
   }

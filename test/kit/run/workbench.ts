@@ -1,11 +1,14 @@
 import { cp, mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
+import { cacheFolder } from "../../../src/adapters/toolchain/user-toolchain.ts";
 import type { DriverFactory } from "../../../src/local-cloud/driver.ts";
 import type { JournalEntry } from "../../../src/local-cloud/journal.ts";
 import { environmentOf, type LocalCloud, startLocalCloud } from "../../../src/local-cloud/local-cloud.ts";
 import { aliasMs } from "../../../src/local-cloud/namespaces/namespace-driver.ts";
 import type { Identities } from "../../../src/local-cloud/permissions/identities.ts";
+import { findTerraform } from "../../../src/terraform/binary.ts";
+import { providerIsolation } from "../../../src/terraform/environment.ts";
 import { clusterText, project, type Wanted } from "../cluster/cluster-text.ts";
 import { ensureGoogleProvider } from "../google-provider.ts";
 import { providerEnvironment } from "../provider-environment.ts";
@@ -29,11 +32,11 @@ export interface WorkbenchOptions {
   /** Who may call the cloud, by access token; any token may do everything without it. */
   readonly identities?: Identities;
   /**
-   * Which google provider Terraform has, where it was built here. `shared`, without another word: all runs share one process
-   * of it; each starts its own several times otherwise, which is half of its time. `own`, where runs have credentials of
-   * their own. Both have only the resource types of clusters, which saves time, too; `whole` is an own one with all of them.
+   * Which google provider Terraform has. `shared`, the default: all runs share one process of the lean provider; each starts
+   * its own several times otherwise, which is half of its time. `own`: the lean one, for runs with credentials of their own.
+   * `whole`: an own one with all resource types. `default`: no variable is set, so Quorate runs the provider that users get.
    */
-  readonly provider?: "shared" | "own" | "whole";
+  readonly provider?: "shared" | "own" | "whole" | "default";
 }
 
 /** A local cloud of its own and a folder in which the real command line works on it with the real Terraform. */
@@ -54,7 +57,8 @@ export class Workbench {
   }
 
   static async open({ driver, from, identities, provider = "shared" }: WorkbenchOptions = {}): Promise<Workbench> {
-    const google = await ensureGoogleProvider({ log: (line) => process.stderr.write(`${line}\n`) });
+    const log = (line: string) => process.stderr.write(`${line}\n`);
+    const google = provider === "default" ? undefined : await ensureGoogleProvider({ log });
     const directory = await mkdtemp(join(tmpdir(), "quorate-life-"));
     const kept = join(directory, "cloud");
     if (from !== undefined) await cp(from, kept, { recursive: true });
@@ -69,11 +73,13 @@ export class Workbench {
       PATH: [dirname(process.execPath), process.env["PATH"]].join(":"),
       HOME: directory,
       ...environmentOf(barrier.url),
-      ...providerEnvironment(google, provider === "whole" ? "all" : "of clusters"),
+      ...(google === undefined
+        ? { XDG_CACHE_HOME: dirname(cacheFolder(process.env)) }
+        : providerEnvironment(google, provider === "whole" ? "all" : "of clusters")),
       NO_COLOR: "1",
     };
     const bench = new Workbench(cloud, barrier, directory, environment);
-    if (provider === "shared" && google.source === "build")
+    if (provider === "shared" && google !== undefined)
       bench.#provider = await SharedProvider.start(google.lean.program, environment);
     return bench;
   }
@@ -129,8 +135,9 @@ export class Workbench {
   }
 
   /** Runs Terraform itself, as a person could, in that folder. */
-  terraform(args: readonly string[], cluster = "life"): Promise<Ended> {
-    return this.#start("terraform", args, this.workFolder(cluster)).ended;
+  async terraform(args: readonly string[], cluster = "life"): Promise<Ended> {
+    const env = providerIsolation(this.#environment);
+    return this.#start((await findTerraform()).path, args, this.workFolder(cluster), { env }).ended;
   }
 
   /** Where the last apply has left Terraform's configuration. */

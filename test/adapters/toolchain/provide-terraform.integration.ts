@@ -2,11 +2,11 @@ import { chmod, mkdir, mkdtemp, readdir, readFile, rm, writeFile } from "node:fs
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test } from "@jest/globals";
-import { provideTerraform } from "../../../src/action/terraform/provide-terraform.ts";
+import { terraformDirectories } from "../../../src/action/directories.ts";
+import type { Release } from "../../../src/adapters/toolchain/install-terraform.ts";
+import { provideTerraform as provide } from "../../../src/adapters/toolchain/provide-terraform.ts";
 import { type ReleaseMirror, startReleaseMirror } from "../../kit/release-mirror.ts";
 
-const variables = ["RUNNER_TEMP", "RUNNER_TOOL_CACHE"] as const;
-const before = variables.map((name) => process.env[name]);
 const usual = ["/usr/bin", "/bin"].join(":");
 
 let directory: string;
@@ -17,21 +17,18 @@ let trace: string;
 beforeEach(async () => {
   directory = await mkdtemp(join(tmpdir(), "quorate-provide-"));
   trace = join(directory, "trace");
-  for (const name of variables) {
-    process.env[name] = join(directory, name);
-    await mkdir(join(directory, name));
-  }
   mirror = await startReleaseMirror(Buffer.from(program("1.13.2")), ["1.13.2", "1.11.4"]);
 });
 afterEach(async () => {
   await mirror.close();
   await rm(directory, { recursive: true });
-  for (const [at, name] of variables.entries()) {
-    const value = before[at];
-    if (value === undefined) delete process.env[name];
-    else process.env[name] = value;
-  }
 });
+
+/** As a job of the action calls it. */
+function provideTerraform(env: NodeJS.ProcessEnv, wanted: Release | undefined) {
+  const runner = { RUNNER_TEMP: join(directory, "temp"), RUNNER_TOOL_CACHE: join(directory, "RUNNER_TOOL_CACHE") };
+  return provide(env, { ...terraformDirectories(runner), wanted, log: () => undefined });
+}
 
 function program(version: string): string {
   return `#!/bin/sh\necho "$@" >> '${trace}'\necho '{"terraform_version":"${version}"}'\n`;

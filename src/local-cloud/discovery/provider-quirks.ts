@@ -1,0 +1,20 @@
+/**
+ * Empty values that released google providers send by themselves, by field. Google's discovery documents forbid them or
+ * would have them stored, but these providers work against Google, so Google must ignore them.
+ */
+const ignored: ReadonlyMap<string, unknown> = new Map<string, unknown>([
+  ["initialNatIps", []],
+  ["nodeAffinities", [null]],
+  ["replacementMethod", ""],
+  ["resourcePolicies", { workloadPolicy: null }],
+]);
+
+/** Returns a request's body without the empty values that Google ignores. */
+export function withoutProviderQuirks(value: unknown): unknown {
+  if (Array.isArray(value)) return value.map(withoutProviderQuirks);
+  if (typeof value !== "object" || value === null) return value;
+  const kept = Object.entries(value).filter(
+    ([field, part]) => !(ignored.has(field) && JSON.stringify(part) === JSON.stringify(ignored.get(field))),
+  );
+  return Object.fromEntries(kept.map(([field, part]) => [field, withoutProviderQuirks(part)]));
+}
