@@ -3,6 +3,7 @@ import type { Reply } from "../request.ts";
 import type { Schema } from "./apis.ts";
 import type { FoundMethod } from "./find-method.ts";
 import { type Flaw, flawOf } from "./flaw.ts";
+import { withoutProviderQuirks } from "./provider-quirks.ts";
 
 /** What a client says, beside the path. */
 interface Said {
@@ -23,7 +24,7 @@ export function requireDocumented(found: FoundMethod, { query, body }: Said): vo
   for (const [name, { required }] of Object.entries(method.query))
     if (required && !query[name]) throw new CloudError(400, "required", `Required field '${name}' not specified`);
   const schema: Schema = method.request === undefined ? { type: "object" } : { $ref: method.request };
-  if (body !== undefined) refuse(flawOf(api, schema, body, "", "client"));
+  if (body !== undefined) refuse(flawOf(api, schema, withoutProviderQuirks(body), "", "client"));
 }
 
 /**

@@ -1,5 +1,6 @@
 import { type Api, asSent, type Schema } from "./apis.ts";
 import type { FoundMethod } from "./find-method.ts";
+import { withoutProviderQuirks } from "./provider-quirks.ts";
 
 /**
  * What Google takes of a client's body: without what only Google writes, and without null, which stands for no value. A change
@@ -10,7 +11,7 @@ export function takenBy({ api, method }: FoundMethod, body: unknown): unknown {
   const taken = without(
     api,
     { $ref: method.request },
-    body,
+    withoutProviderQuirks(body),
     (field, value) => value === null || field.readOnly === true,
   );
   if (method.httpMethod !== "PATCH" || !api.basePath.startsWith("/compute/")) return taken;
