@@ -12,7 +12,7 @@ test("without inputs nothing particular is wanted", () => {
 test("the pinned version needs no sums, any other one does", () => {
   expect(wantedRelease(pinned.version, [])).toEqual(pinned);
   expect(wantedRelease("1.13.2", [sum])).toEqual({ version: "1.13.2", sums: [sum] });
-  expect(() => wantedRelease("1.13.2", [])).toThrow("The sums of Terraform 1.13.2 are not known here");
+  expect(() => wantedRelease("1.13.2", [])).toThrow("no checksums for Terraform 1.13.2");
 });
 
 test("sums that are given count also for the pinned version", () => {
