@@ -25,7 +25,7 @@ export function nodeCountProblem({ etcd }: ClusterSpec, count: number): Problem 
   if ([1, 3, 5].includes(count)) return undefined;
   if (count === 0) return { code: "Q097", message: "No etcd node would be left", remedy: "Keep one" };
   const remedy = count > 5 ? "Remove one first" : twoAtOnce("nodes" in etcd && count > etcd.nodes.length, " --etcd");
-  return { code: "Q097", message: `There would be ${count} etcd nodes, but etcd has 1, 3 or 5`, remedy };
+  return { code: "Q097", message: `There would be ${count} etcd nodes, but etcd needs 1, 3 or 5`, remedy };
 }
 
 function twoAtOnce(grows: boolean, option: string): string {

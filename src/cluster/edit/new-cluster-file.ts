@@ -38,7 +38,7 @@ spec:
   region: ${region}
   kubernetesVersion: ${kubernetesVersion}
   network:
-    # Pods' addresses, which cannot change later. They stay away from 10.128.0.0/9, where the default network is.
+    # Pod IP range. It cannot change later. Avoid 10.128.0.0/9, which the default network uses.
     podCidr: 10.64.0.0/14
   controlPlane:
     machineType: e2-standard-4
@@ -48,7 +48,7 @@ ${replicas.join("")}  endpoint:
     # Who may reach the API.
     allowedCidrs:
 ${allowedCidrs.map((range) => `      - ${range}\n`).join("")}  addons:
-    # The network of pods. Write none if you install one yourself.
+    # The pod network (CNI). Write none if you install one yourself.
     network: flannel
   terraform:
     # Where Terraform's state lives. The bucket must exist.

@@ -10,5 +10,9 @@ const number = /(^|\.)[0-9]+$/;
 export function hostProblem(host: string): Problem | undefined {
   if (new RegExp(addressPattern).test(host) || (hostName.test(host) && !number.test(host))) return undefined;
   const message = `${quote(host)} is neither a DNS name in lower case nor an IPv4 address`;
-  return { code: "Q095", message, remedy: "Write nothing else there, such as api.prod.example.com" };
+  return {
+    code: "Q095",
+    message,
+    remedy: "Write only the DNS name or the address, such as api.prod.example.com",
+  };
 }

@@ -29,8 +29,8 @@ export function labelProblem(name: string, value: string): Problem | undefined {
     const owner = domain === "quorate.dev" ? "Quorate" : "Kubernetes";
     return {
       code: "Q100",
-      message: `${message}: labels of ${domain} are for ${owner}`,
-      remedy: "Use a label without a domain, or of your own",
+      message: `${message}: the prefix ${domain} is reserved for ${owner}`,
+      remedy: "Use a label without a prefix, or with your own domain",
     };
   }
   return undefined;

@@ -18,8 +18,8 @@ export function votersSpread(list: string, noun: string, instances: Placed): Vio
   const avoidable = losesQuorum(count, most) && !losesQuorum(count, Math.ceil(count / possible));
   if (counts.size >= possible && !avoidable) return [];
   const fate = losesQuorum(count, most)
-    ? "without it etcd loses its quorum"
-    : "without it most of the tolerance is gone";
+    ? "if it fails, etcd loses quorum"
+    : "if it fails, etcd loses most of its fault tolerance";
   return [crowded(list, noun, instances, counts, fate, possible)];
 }
 
@@ -27,7 +27,7 @@ export function votersSpread(list: string, noun: string, instances: Placed): Vio
 export function serversSpread(list: string, noun: string, instances: Placed): Violation[] {
   const counts = countByZone(instances);
   if (counts?.size !== 1 || instances.length < 2) return [];
-  return [crowded(list, noun, instances, counts, "without it there is no API", Math.min(instances.length, 3))];
+  return [crowded(list, noun, instances, counts, "if it fails, the API is down", Math.min(instances.length, 3))];
 }
 
 function crowded(

@@ -10,13 +10,13 @@ function lacksNetwork(spec: Parameters<Rule>[0]["spec"]): boolean {
 /** Nodes are ready only when pods have a network, and a plan waits for its nodes. */
 export const nodesHaveNetwork: Rule = ({ spec }) => {
   if (spec?.workers === undefined || spec.workers.length === 0 || !lacksNetwork(spec)) return [];
-  const message = "Nodes are not ready before pods have a network, and Quorate waits until they are";
+  const message = "Nodes do not become ready without a pod network (CNI), and the apply waits for them";
   return [{ path: ["spec", "workers"], problem: { code: "Q088", message, remedy } }];
 };
 
 /** The same for the pods of metrics-server. */
 export const metricsHaveNetwork: Rule = ({ spec }) => {
   if (spec?.addons?.metricsServer !== true || !lacksNetwork(spec)) return [];
-  const message = "metrics-server is not ready before pods have a network, and Quorate waits until it is";
+  const message = "metrics-server does not become ready without a pod network (CNI), and the apply waits for it";
   return [{ path: ["spec", "addons", "metricsServer"], problem: { code: "Q088", message, remedy } }];
 };

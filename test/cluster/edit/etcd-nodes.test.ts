@@ -41,8 +41,8 @@ describe("etcd nodes are added and removed as replicas are (A2, A3, B1)", () => 
   });
 
   test.each([
-    ["one more", ["b"], "Q097: There would be 4 etcd nodes, but etcd has 1, 3 or 5"],
-    ["four more", ["b", "c", "d", "b"], "Q097: There would be 7 etcd nodes, but etcd has 1, 3 or 5"],
+    ["one more", ["b"], "Q097: There would be 4 etcd nodes, but etcd needs 1, 3 or 5"],
+    ["four more", ["b", "c", "d", "b"], "Q097: There would be 7 etcd nodes, but etcd needs 1, 3 or 5"],
   ])("not %s than an odd number", (_, zones, message) => {
     expect(refusalOf(addInstances(fileWith("bcd"), "cluster.yaml", { zones }, "etcd"))).toEqual([message]);
   });
