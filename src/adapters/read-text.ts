@@ -55,7 +55,7 @@ export const leadsOut: Problem = {
 export const tooLarge: Problem = {
   code: "Q005",
   message: "The file has more than 1 MiB",
-  remedy: "Write only one cluster into each file",
+  remedy: "Shorten the values of charts, which may have 96 KiB together, and write one cluster into each file",
 };
 
 /** A file's bytes as text; a byte order mark stays, for the parser to see. */

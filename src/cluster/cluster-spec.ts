@@ -9,7 +9,10 @@ export const clusterSpec = clusterFile.transform(specOf);
  * A cluster file, parsed, checked and with every default filled in. Its shape is the file's (`spec` and
  * `metadata.name`), so that a reader of one knows the other.
  */
-export type ClusterSpec = Fixed<z.output<typeof clusterSpec>>;
+export type ClusterSpec = Fixed<z.output<typeof clusterSpec>> & {
+  /** The values of each chart as YAML 1.2 reads them. Absent if the file has no ambiguous value. */
+  readonly yaml12Values?: readonly unknown[];
+};
 
 /** One replica, with what it inherits from `controlPlane` filled in. The first one initialises a new cluster. */
 export type ReplicaSpec = ClusterSpec["controlPlane"]["replicas"][number];

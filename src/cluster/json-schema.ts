@@ -3,7 +3,9 @@ import { clusterFile } from "./cluster-file.ts";
 
 /** The JSON Schema of cluster files, for editors: draft 7, which the YAML language server knows best. */
 export function clusterJsonSchema(): Record<string, unknown> {
-  return { ...z.toJSONSchema(clusterFile, { target: "draft-7", io: "input", override: simplify }) };
+  const extension = { title: "Extension", description: "Holds anchors for other keys. Quorate ignores it." };
+  const schema = z.toJSONSchema(clusterFile, { target: "draft-7", io: "input", override: simplify });
+  return { ...schema, patternProperties: { "^x-": extension } };
 }
 
 /** Of a section that has one kind so far, editors tell more about a mistake if there is nothing to choose. And all keys are text. */

@@ -70,8 +70,11 @@ export function parseClusterFile(text: string, file: string): ParsedClusterFile 
     ...[...findings, ...(shape?.findings ?? [])].map(({ offset, problem }) => diagnose(problem, locate(offset))),
     ...violations.map(({ path, problem }) => diagnose(problem, here.positionOf(path))),
   ].toSorted(inFileOrder);
-  if (draft === undefined || hasErrors(diagnostics)) return { diagnostics, source };
-  return { spec: clusterSpec.parse(draft), diagnostics, source };
+  if (document === undefined || draft === undefined || hasErrors(diagnostics)) return { diagnostics, source };
+  const spec = clusterSpec.parse(draft);
+  if (!diagnostics.some(({ code }) => code === "Q118")) return { spec, diagnostics, source };
+  const charts = readShape(clusterFile, document, "yaml-1.2").draft?.spec?.addons?.charts ?? [];
+  return { spec: { ...spec, yaml12Values: charts.map((chart) => chart?.values) }, diagnostics, source };
 }
 
 function inFileOrder(a: Diagnostic, b: Diagnostic): number {

@@ -18,6 +18,7 @@ import type { Made } from "../topology/made/made.ts";
 import type { Topology } from "../topology/topology.ts";
 import { clearanceOf } from "./clearance.ts";
 import { detailPlan } from "./detail-plan.ts";
+import { withKeptValues } from "./kept-values.ts";
 import { missingZones } from "./missing-zones.ts";
 
 export interface Proposal {
@@ -46,7 +47,14 @@ export function propose(proposal: Proposal): Plan {
   const asked: ChangeRequest = deletesCluster(request) ? request : { acceptOutage, ...request };
   const health = observed && snapshot && healthOf(observed, snapshot);
   const clearance = made && deletesCluster(request) ? clearanceOf(request, made, observed, snapshot) : undefined;
-  const change = planChange(observed, desiredControlPlane(spec), asked, health, drift, clearance);
+  const change = planChange(
+    observed,
+    desiredControlPlane(withKeptValues(spec, observed)),
+    asked,
+    health,
+    drift,
+    clearance,
+  );
   const missing = zones === undefined || deletesCluster(request) ? [] : missingZones(spec, zones);
   const fit =
     missing.length > 0 ? refusedPlan(spec.name, observed, missing) : fitting(change, observed, snapshot, request);

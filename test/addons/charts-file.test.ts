@@ -30,6 +30,13 @@ test.each<[Partial<ChartSpec>, string]>([
   [{ values: { auth: { adminPassword: "sesame" } } }, "Q115"],
   [{ values: { env: [{ name: "API_KEY", value: "sesame" }] } }, "Q115"],
   [{ values: { url: "postgres://me:sesame@db/shop" } }, "Q115"],
+  [{ values: { grafana: { adminPassword: 1234 } } }, "Q115"],
+  [{ values: { receiver: "https://hooks.slack.com/services/T0/B0/sesame" } }, "Q115"],
+  [{ values: { cookieSecret: "sesame", "client-secret": "sesame", SMTP_PASS: "sesame" } }, "Q115,Q115,Q115"],
+  [{ values: { ini: "[smtp]\nuser = me\npassword = sesame\n" } }, "Q115"],
+  [{ values: { config: '{"api_key":"sesame"}', args: ["--db-password=sesame"] } }, "Q115,Q115"],
+  [{ values: { url: "redis://:sesame@cache", dsn: "https://db/?user=me&token=sesame" } }, "Q115,Q115"],
+  [{ values: { ini: "password = $__file{/etc/smtp}\ntoken =\nbypass = on", tlsSecret: "tls", secretKey: "key" } }, ""],
   [{ values: { existingSecret: "shop", passwordKey: "key", password: "", mountToken: true, token: "$(T)" } }, ""],
 ])("%j gives %j, and no message repeats a secret", (chart, expected) => {
   expect(codes(read(chart))).toBe(expected);
@@ -48,7 +55,7 @@ test("charts must fit into metadata, as they are written there (Q113)", () => {
 
 test.each([
   ["&loop { a: *loop }", "Q008"],
-  ["{ <<: { a: 1 } }", "Q008"],
+  ["{ a: 2, <<: { a: 1 } }", "Q008"],
   ["{ a: [.nan, .inf, 12345678901234567890] }", "Q012,Q012,Q012"],
   ["[]", "Q012"],
 ])("values: %s would not arrive as it is meant", (values, expected) => {

@@ -31,6 +31,7 @@ describe("each section has a remedy, and an example that draws its code", () => 
     if (code >= "Q130" && code <= "Q134") return;
     // Plans' refusals need more than a file.
     if ((code >= "Q050" && code < "Q090") || ["Q094", "Q096", "Q101", "Q129"].includes(code)) return;
+    if (["Q102", "Q105", "Q107", "Q108", "Q109"].includes(code)) return;
     // Too long for a page; a live cluster.
     if (["Q113", "Q116", "Q117"].includes(code)) return;
     // Only a rehearsal draws these.

@@ -25,7 +25,7 @@ const yamlMistakes: Row[] = [
   ["a tag", "kind: Cluster", "kind: !x Cluster", "Q008 2:7"],
   ["a directive that is unknown", "apiVersion", "%X y\n---\napiVersion", "Q008 1:1"],
   ["a list as a key", "kind: Cluster", "kind: Cluster\n? [a]\n: b", "Q008 3:3"],
-  ["a merge key", "name: prod", "name: prod\n  <<: { a: b }", "Q008 5:3"],
+  ["a merge key without a mapping", "name: prod", "name: prod\n  <<: a", "Q008 5:3"],
 ];
 
 const shapeMistakes: Row[] = [

@@ -43,23 +43,3 @@ describe("D1: what Helm and kustomize put around a document is nothing", () => {
     expect(found(text)).toEqual([]);
   });
 });
-
-describe("D1: a merge key is refused without losing what it stands for", () => {
-  const merging = (entry: string, more = "") =>
-    validFileWith("      - zone: europe-west1-b", `      - ${entry}`).replace("spec:", `${more}spec:`);
-  const of = (text: string) => parseClusterFile(text, "cluster.yaml").diagnostics;
-
-  test("its keys are named, and are not missing besides", () => {
-    const text = merging("<<: *b", "x-b: &b { zone: europe-west1-b, machineType: n2-standard-4 }\n");
-    expect(of(text)).toMatchObject([
-      { code: "Q010", remedy: expect.stringMatching(/<<: \*b by its value, then remove this key/) },
-      { code: "Q008", remedy: 'Write in its place zone: "europe-west1-b", machineType: "n2-standard-4"' },
-    ]);
-  });
-
-  test("what the mapping has itself is not among them, and of several the first counts", () => {
-    const bases = "x-b: [&b { machineType: n2-standard-4 }, &c { machineType: e2-standard-8, zone: x }]\n";
-    const [, merge] = of(merging("{ <<: [*b, *c], zone: europe-west1-b }", bases));
-    expect(merge).toMatchObject({ code: "Q008", remedy: 'Write in its place machineType: "n2-standard-4"' });
-  });
-});

@@ -98,11 +98,14 @@ function takenNames(spec: ClusterSpec): string[] {
 
 function change({ instances }: Place, written: WrittenList, added: readonly NewInstance[]): Change {
   const appended = appendEntries(written, added.map(fieldsOf));
-  const unnamed = instances.flatMap(({ name, zone }, index) => {
+  const nameless = instances.flatMap(({ name, zone }, index) => {
     const entry = written.entries[index];
     const shared = added.some((each) => each.zone === zone);
-    return shared && entry !== undefined && !entry.map.has("name") ? [{ name, entry }] : [];
+    return entry !== undefined && !entry.map.has("name") ? [{ name, entry, shared }] : [];
   });
+  // Entries with a merge key would inherit the name that an anchored entry gets.
+  const passesName = nameless.some(({ shared, entry }) => shared && entry.map.anchor !== undefined);
+  const unnamed = nameless.filter(({ shared, entry }) => shared || (passesName && entry.map.has("<<")));
   const names = unnamed.map(({ name, entry }): Splice => nameEntry(written.text, entry, name));
   return { splices: appended && [...names, ...appended], added, named: unnamed.map(({ name }) => name) };
 }

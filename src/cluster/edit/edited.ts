@@ -84,7 +84,7 @@ function notEditable({ noun }: EditedList): Problem {
   return {
     code: "Q071",
     message: `The ${noun}s are written in YAML that Quorate cannot edit in place`,
-    remedy: `Write each ${noun} after a hyphen on its own lines, without anchors and aliases, or edit the file by hand`,
+    remedy: `Write each ${noun} after a hyphen on its own lines. Move anchors that others refer to under a top-level key that begins with x-. Or edit the file by hand`,
   };
 }
 

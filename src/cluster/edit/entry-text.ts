@@ -1,5 +1,5 @@
 import { isScalar, type Pair, type Scalar, stringify } from "yaml";
-import { keyOf } from "../yaml/source.ts";
+import { keyOf } from "../yaml/node.ts";
 import { isBlank, lineBreakAt, lineStart } from "./line.ts";
 import type { Entry } from "./written-list.ts";
 

@@ -36,8 +36,8 @@ export const poolName: NameFormat = {
   code: "Q099",
   pattern: /^[a-z][a-z0-9]*$/,
   maxLength: 20,
-  what: "a pool name of at most 20 characters",
-  remedy: "Write at most 20 lower-case letters and digits, a letter first, such as general",
+  what: "a pool name: at most 20 letters and digits, without hyphens",
+  remedy: "Write at most 20 lower-case letters and digits, a letter first and no hyphen, such as general",
 };
 
 export const accountId: NameFormat = {

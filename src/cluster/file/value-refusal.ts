@@ -11,6 +11,9 @@ export interface ValueRefusal {
 /** Refusals by the schema of the field that they belong to. The JSON Schema does not see them. */
 export const refusals = z.registry<ValueRefusal>();
 
+/** Remedies for a value of the wrong type, by the schema of its field. If one returns undefined, the general remedy applies. */
+export const typeRemedies = z.registry<{ readonly remedy: (value: unknown) => string | undefined }>();
+
 /** Values that the format foresees and nothing implements yet. `works` says what can be written today. */
 export function alsoPlanned(values: readonly string[], works: string): ValueRefusal {
   return { refuse: (value) => (values.some((planned) => planned === value) ? notYet(value, works) : undefined) };

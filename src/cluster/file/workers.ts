@@ -5,6 +5,7 @@ import { machineType, named, text, whole } from "./fields.ts";
 import { accountId, poolName, zoneName } from "./names.ts";
 import { labelProblem, taintPattern, taintProblem } from "./node-labels.ts";
 import type { Section, SectionRule } from "./section.ts";
+import { typeRemedies } from "./value-refusal.ts";
 
 /** As many as a managed instance group of one zone has at most. */
 const mostNodes = 1000;
@@ -67,7 +68,7 @@ const pool = z
           description: "As `kubectl taint` takes it.",
           pattern: taintPattern,
           examples: ["dedicated=batch:NoSchedule"],
-        }),
+        }).register(typeRemedies, { remedy: () => "Write KEY=VALUE:EFFECT, such as dedicated=batch:NoSchedule" }),
       )
       .default([])
       .meta({ title: "Taints", description: "Taints of the pool's nodes, each as KEY=VALUE:EFFECT." }),

@@ -3,7 +3,7 @@ import type { Code } from "../codes.ts";
 import { quote } from "../quote.ts";
 import type { Finding } from "./finding.ts";
 import { findLookAlike } from "./look-alike.ts";
-import { startOf } from "./source.ts";
+import { startOf } from "./node.ts";
 import { readTokens } from "./tokens.ts";
 
 /** A YAML text, read. `document` is absent when the text cannot be understood at all; then `findings` say why. */
@@ -14,7 +14,7 @@ export interface ReadDocument {
   readonly lookAlike?: Finding | undefined;
 }
 
-/** Fixed, so that a `%YAML 1.1` directive cannot bring merge keys, `yes` as a boolean, or tags back. */
+/** Fixed, so that a `%YAML 1.1` directive cannot bring `yes` as a boolean or tags back. merge-key.ts resolves merge keys. */
 const options = {
   schema: "core",
   merge: false,
@@ -30,13 +30,13 @@ const options = {
 export function readDocument(text: string): ReadDocument {
   const read = readTokens(text);
   if ("refused" in read) return { findings: [read.refused] };
-  const lookAlike = findLookAlike(text);
   const [document, second] = withContents(new Composer(options).compose(read.tokens));
+  const lookAlike = findLookAlike(text, document);
   if (document === undefined) return { findings: [empty], lookAlike };
   // What the parser cannot read after its first such error is mostly the same mistake.
   const unreadable = document.errors.find(({ code }) => !readable.has(code));
-  if (unreadable !== undefined) return { findings: [findingOf(unreadable)], lookAlike };
-  const findings = [...document.errors, ...document.warnings].map(findingOf);
+  if (unreadable !== undefined) return { findings: [findingOf(unreadable, text)], lookAlike };
+  const findings = [...document.errors, ...document.warnings].map((error) => findingOf(error, text));
   if (second !== undefined) findings.push(severalDocuments(second));
   return { document, findings, lookAlike };
 }
@@ -68,12 +68,23 @@ function isEmpty(document: Document): boolean {
   return contents === null || contents.value === null;
 }
 
-function findingOf(error: YAMLError): Finding {
+/** Causes that the parser's words hide, by the line of the error. */
+const hiddenCauses: readonly (readonly [line: RegExp, message: string, remedy: string])[] = [
+  [/[:\-,[] ?\{\{/, "YAML reads {{ as the start of two mappings", "Put the whole template in quotes"],
+  [/^```/, "This line is a code fence of Markdown", "Remove the lines that begin with ```"],
+];
+
+function findingOf(error: YAMLError, text: string): Finding {
+  const [offset] = error.pos;
+  const before = text.slice(Math.max(0, offset - 200), offset);
+  const line = before.slice(before.lastIndexOf("\n") + 1) + text.slice(offset, offset + 3);
+  const cause = error.code === "DUPLICATE_KEY" ? undefined : hiddenCauses.find(([pattern]) => pattern.test(line));
   const [code, remedy] = meanings[error.code] ?? [
     "Q001",
     "Correct the YAML here; a mistake may begin on the line above",
   ];
-  return { offset: error.pos[0], problem: { code, message: messages[error.code] ?? quoted(error.message), remedy } };
+  const message = cause?.[1] ?? messages[error.code] ?? quoted(error.message);
+  return { offset, problem: { code, message, remedy: cause?.[2] ?? remedy } };
 }
 
 const meanings: Partial<Record<YAMLError["code"], readonly [Code, string]>> = {

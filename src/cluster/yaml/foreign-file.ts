@@ -2,7 +2,7 @@ import { type Document, isMap, isScalar } from "yaml";
 import { nearest } from "../nearest.ts";
 import { quote } from "../quote.ts";
 import type { Finding } from "./finding.ts";
-import { keyOf, pairsOf, resolved, startOf } from "./source.ts";
+import { keyOf, pairsOf, resolved, startOf } from "./node.ts";
 
 const keys = ["apiVersion", "kind", "metadata", "spec"];
 

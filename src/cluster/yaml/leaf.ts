@@ -1,5 +1,5 @@
 import type * as z from "zod";
-import { refusals } from "../file/value-refusal.ts";
+import { refusals, typeRemedies } from "../file/value-refusal.ts";
 import { nearest } from "../nearest.ts";
 import type { Problem } from "../problem.ts";
 import { either, quote } from "../quote.ts";
@@ -44,7 +44,11 @@ export function notOfType(value: unknown, expected: string, remedy: string): Pro
 
 function wrongType(schema: z.ZodType, { value, source }: Written): Problem {
   const expected = expectedType(schema);
-  return notOfType(value, expected, remedyFor(schema, expected, value, source));
+  return notOfType(
+    value,
+    expected,
+    typeRemedies.get(schema)?.remedy(value) ?? remedyFor(schema, expected, value, source),
+  );
 }
 
 function remedyFor(schema: z.ZodType, expected: string, value: unknown, source: string): string {

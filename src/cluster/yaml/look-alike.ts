@@ -1,5 +1,6 @@
-import { CST, Lexer } from "yaml";
+import { CST, type Document, isNode, Lexer, visit } from "yaml";
 import type { Finding } from "./finding.ts";
+import { isExtension, keyOf } from "./node.ts";
 
 /** Other lines that a message names, at most. */
 const mostLines = 5;
@@ -8,11 +9,11 @@ const mostLines = 5;
 const marks = new Set(["\u0002", "\u0018", "\u001f"]);
 
 /**
- * The first character outside comments that looks like another one or is invisible: word processors, chats
- * and wikis write such ones. No value of a cluster file has any, and messages about what they break look wrong.
+ * Finds the first character outside comments and free text that looks like another one or is invisible. Word processors, chats
+ * and wikis write such characters, and messages about what they break look wrong.
  */
-export function findLookAlike(text: string): Finding | undefined {
-  const [first, ...others] = lookAlikes(text);
+export function findLookAlike(text: string, document: Document | undefined): Finding | undefined {
+  const [first, ...others] = lookAlikes(text, document);
   if (first === undefined) return undefined;
   const lineOf = (offset: number) => text.slice(0, offset).split("\n").length;
   const lines = [...new Set(others.slice(0, 100).map(({ offset }) => lineOf(offset)))];
@@ -36,9 +37,10 @@ interface LookAlike {
   readonly meaning: Meaning;
 }
 
-function lookAlikes(text: string): LookAlike[] {
+function lookAlikes(text: string, document: Document | undefined): LookAlike[] {
   const foreign = /[^\0-\x7f]/gu;
   if (text.search(foreign) === -1) return [];
+  const free = freeText(text, document);
   const found: LookAlike[] = [];
   let offset = 0;
   for (const lexeme of new Lexer().lex(text)) {
@@ -46,13 +48,38 @@ function lookAlikes(text: string): LookAlike[] {
     const type = CST.tokenType(lexeme);
     if (type !== "comment" && type !== "anchor" && type !== "alias") {
       for (const { 0: character, index } of lexeme.matchAll(foreign)) {
-        const meaning = meaningOf(character);
+        const meaning = free[offset + index] && !lineBreak.test(character) ? undefined : meaningOf(character);
         if (meaning !== undefined) found.push({ offset: offset + index, character, meaning });
       }
     }
     offset += lexeme.length;
   }
   return found;
+}
+
+/** Keys below which people write text of their own, in any script. */
+const freeKeys = new Set(["values", "requiredClaims", "users", "userGroups", "resourceNames"]);
+/** Helm takes these for line breaks, and YAML 1.2 does not. */
+const lineBreak = /[\u0085\u2028\u2029]/;
+/** Unquoted text that was meant as YAML: indented or ended by an invisible character, or one word in smart quotes. */
+const mangledSyntax = /^[\p{Z}\u200b\ufeff]|[\p{Z}\u200b\ufeff]$|^[\u2018\u201c][!-~]*[\u2019\u201d]$/u;
+
+/** Marks the offsets of a text that are in free text. */
+function freeText(text: string, document: Document | undefined): Uint8Array {
+  const free = new Uint8Array(text.length);
+  visit(document ?? null, {
+    Pair: (_, pair, path) => {
+      const isFree = freeKeys.has(keyOf(pair) ?? "") || (path.length === 2 && isExtension(pair));
+      if (!isFree || !isNode(pair.value)) return undefined;
+      visit(pair.value, {
+        Scalar: (_, { type, source = "", range }) => {
+          if (range && !(type === "PLAIN" && mangledSyntax.test(source))) free.fill(1, range[0], range[1]);
+        },
+      });
+      return visit.SKIP;
+    },
+  });
+  return free;
 }
 
 /** What a character is taken for; undefined for one that is only itself, such as an umlaut. */

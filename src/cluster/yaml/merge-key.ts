@@ -1,52 +1,66 @@
-import { type Document, isMap, isScalar, isSeq, type Pair } from "yaml";
-import type { Problem } from "../problem.ts";
-import { quote } from "../quote.ts";
-import { keyOf, pairsOf, resolved } from "./source.ts";
+import { type Document, isAlias, isMap, isScalar, isSeq, type Pair, type YAMLMap } from "yaml";
+import type { Finding } from "./finding.ts";
+import { keyOf, resolved, startOf } from "./node.ts";
 
-/** The merge key of YAML 1.1, which brings the keys of another mapping. YAML 1.2 has none. */
-const mergeKey = "<<";
-const mostNamed = 5;
-
-/** A mapping's own pairs, and what its merge keys would bring. */
-export interface Merged {
-  readonly own: readonly Pair[];
-  readonly merges: readonly Pair[];
-  /** Pairs whose keys the mapping does not have itself. */
-  readonly brought: readonly Pair[];
+/** A mapping with its merge keys (`<<`) resolved. */
+interface Merged {
+  /** In the file's order. A mapping's own key wins over a merged one; of merged ones, the first wins. */
+  readonly pairs: readonly Pair[];
+  /** Own pairs that stand before a merge key that brings the same key. Helm lets the merged one win there. */
+  readonly disputed: readonly Pair[];
+  readonly findings: readonly Finding[];
 }
 
-/** Tells the merge keys of a mapping from the others. What is brought may bring nothing further. */
-export function readMerges(pairs: readonly Pair[], document: Document): Merged {
-  const merges = pairsOf(pairs, mergeKey);
-  if (merges.length === 0) return { own: pairs, merges, brought: [] };
-  const own = pairs.filter((pair) => !merges.includes(pair));
-  const known = new Set([mergeKey, ...own.map(keyOf)]);
-  const brought: Pair[] = [];
-  for (const pair of merges.flatMap(({ value }) => pairsIn(value, document))) {
-    const key = keyOf(pair);
-    if (known.has(key)) continue;
-    known.add(key);
-    brought.push(pair);
+/** Resolving each mapping once bounds the work, however often aliases repeat it. */
+const cache = new WeakMap<YAMLMap, Merged | "resolving">();
+
+/** Returns the pairs of a mapping, with those that its merge keys bring. */
+export function merged(map: YAMLMap, document: Document): Merged {
+  const known = cache.get(map);
+  if (typeof known === "object") return known;
+  cache.set(map, "resolving");
+  const own = new Map<string | undefined, number>(map.items.map((pair, index) => [keyOf(pair), index]));
+  const seen = new Set<string | undefined>();
+  const [pairs, disputed, findings] = [[] as Pair[], new Set<Pair>(), new Set<Finding>()];
+  for (const [index, pair] of map.items.entries()) {
+    if (!isMergeKey(pair)) {
+      pairs.push(pair);
+      continue;
+    }
+    const value = resolved(pair.value, document);
+    for (const written of isSeq(value) ? value.items : [pair.value]) {
+      const source = resolved(written, document);
+      if (!isMap(source) || cache.get(source) === "resolving") {
+        findings.add(notMergeable(written, source, pair));
+        continue;
+      }
+      const inner = merged(source, document);
+      for (const finding of inner.findings) findings.add(finding);
+      for (const each of inner.disputed) disputed.add(each);
+      for (const brought of inner.pairs) {
+        const key = keyOf(brought);
+        const at = own.get(key);
+        if (at === undefined && !seen.has(key)) pairs.push(brought);
+        if (at !== undefined && at < index) disputed.add(map.items[at] as Pair);
+        seen.add(key);
+      }
+    }
   }
-  return { own, merges, brought };
+  const result: Merged = { pairs, disputed: [...disputed], findings: [...findings] };
+  cache.set(map, result);
+  return result;
 }
 
-function pairsIn(value: unknown, document: Document): readonly Pair[] {
-  const node = resolved(value, document);
-  const maps = isSeq(node) ? node.items.map((item) => resolved(item, document)) : [node];
-  return maps.flatMap((map) => (isMap(map) ? map.items : []));
+function isMergeKey({ key }: Pair): boolean {
+  return isScalar(key) && key.value === "<<" && key.type === "PLAIN" && key.tag === undefined;
 }
 
-/** Why a merge key is refused. What it would bring must not be lost with it. */
-export function mergeProblem({ brought }: Merged): Problem {
-  const named = brought.slice(0, mostNamed).map(({ key, value }) => {
-    const name = quote(isScalar(key) ? key.value : key).slice(1, -1);
-    return isScalar(value) ? `${name}: ${quote(value.value)}` : name;
-  });
-  const rest = brought.length > mostNamed ? " and the others" : "";
-  return {
-    code: "Q008",
-    message: "Cluster files have no merge keys (<<)",
-    remedy: brought.length === 0 ? "Remove it; it brings nothing" : `Write in its place ${named.join(", ")}${rest}`,
-  };
+function notMergeable(written: unknown, source: unknown, { key }: Pair): Finding {
+  const what = isMap(source)
+    ? "the mapping that it is in"
+    : isAlias(written) && source === undefined
+      ? "an alias that has no anchor before it"
+      : "something that is not a mapping";
+  const remedy = "Write <<: *name, where &name marks another mapping further up";
+  return { offset: startOf(key) ?? 0, problem: { code: "Q008", message: `This merge key names ${what}`, remedy } };
 }

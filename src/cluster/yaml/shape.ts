@@ -1,15 +1,15 @@
-import { type Document, isAlias, isMap, isScalar, isSeq, type Pair, type YAMLMap } from "yaml";
+import { type Document, isAlias, isMap, isScalar, isSeq, type Pair } from "yaml";
 import * as z from "zod";
 import { refusals } from "../file/value-refusal.ts";
 import { nearest } from "../nearest.ts";
 import type { Problem } from "../problem.ts";
-import { either, quote } from "../quote.ts";
+import { either } from "../quote.ts";
 import type { Draft } from "./draft.ts";
 import type { Finding } from "./finding.ts";
-import { freeValue } from "./free-value.ts";
+import { type Dialect, noAnchor, ValuesReader } from "./free-value.ts";
 import { leafProblem, missingKey, notAllowed, notOfType } from "./leaf.ts";
-import { mergeProblem, readMerges } from "./merge-key.ts";
-import { pairsOf, plain, resolved, startOf } from "./source.ts";
+import { merged } from "./merge-key.ts";
+import { isExtension, pairsOf, plain, resolved, startOf } from "./node.ts";
 import { type Kind, type KindChoice, kindsOf } from "./union.ts";
 import { judgeKeys } from "./unknown-key.ts";
 
@@ -23,16 +23,24 @@ export interface Shape<T> {
  * Holds a document against a schema, field by field, so that one mistake hides no other. Does what `safeParse` does,
  * but keeps positions and what is valid. Understands objects, records, arrays, discriminated unions and single values.
  */
-export function readShape<S extends z.ZodType>(schema: S, document: Document): Shape<z.output<S>> {
-  const reader: Reader = { document, root: schema, findings: [] };
+export function readShape<S extends z.ZodType>(
+  schema: S,
+  document: Document,
+  dialect: Dialect = "helm",
+): Shape<z.output<S>> {
+  const reader: Reader = { document, root: schema, findings: [], values: new ValuesReader(document, dialect) };
   const draft = read(reader, schema, { node: document.contents, offset: startOf(document.contents) ?? 0, path: "" });
-  return { draft: draft as Draft<z.output<S>> | undefined, findings: reader.findings };
+  return {
+    draft: draft as Draft<z.output<S>> | undefined,
+    findings: [...new Set([...reader.findings, ...reader.values.findings])],
+  };
 }
 
 interface Reader {
   readonly document: Document;
   readonly root: z.ZodType;
   readonly findings: Finding[];
+  readonly values: ValuesReader;
 }
 
 /** A place in the document; `node` is undefined where the file says nothing and defaults speak. */
@@ -40,6 +48,8 @@ interface Place {
   readonly node: unknown;
   readonly offset: number;
   readonly path: string;
+  /** True if the key may be left out. */
+  readonly optional?: boolean;
 }
 
 function report(reader: Reader, place: Place, problem: Problem): undefined {
@@ -50,15 +60,12 @@ function report(reader: Reader, place: Place, problem: Problem): undefined {
 function read(reader: Reader, schema: z.ZodType, place: Place): unknown {
   if (schema instanceof z.ZodOptional || schema instanceof z.ZodDefault || schema instanceof z.ZodPrefault) {
     const inner = schema.unwrap() as z.ZodType;
-    if (place.node !== undefined) return read(reader, inner, place);
+    if (place.node !== undefined) return read(reader, inner, { ...place, optional: true });
     if (schema instanceof z.ZodDefault) return schema.def.defaultValue;
     return schema instanceof z.ZodPrefault ? read(reader, inner, place) : undefined;
   }
   const node = resolved(place.node, reader.document);
-  if (isAlias(place.node) && node === undefined) {
-    const message = `The alias *${quote(place.node.source)} has no anchor before it`;
-    return report(reader, place, { code: "Q001", message, remedy: "Write the value itself" });
-  }
+  if (isAlias(place.node) && node === undefined) return report(reader, place, noAnchor(place.node.source));
   const here = { ...place, node };
   if (schema instanceof z.ZodObject) return readObject(reader, schema, here);
   if (schema instanceof z.ZodArray) return readArray(reader, schema.element as z.ZodType, here);
@@ -69,16 +76,13 @@ function read(reader: Reader, schema: z.ZodType, place: Place): unknown {
 
 /** `choice` is there where the mapping is one of several kinds. */
 function readObject(reader: Reader, schema: z.ZodObject, place: Place, choice?: KindChoice): unknown {
-  const map = mapAt(reader, place);
-  if (map === undefined) return undefined;
-  const merged = readMerges(map.items, reader.document);
-  const { meant, problems } = judgeKeys(merged.own, schema, reader.root, choice);
-  const mergeProblems = merged.merges.map((pair) => [pair, mergeProblem(merged)] as const);
-  for (const [pair, problem] of [...mergeProblems, ...problems]) {
+  const pairs = pairsAt(reader, place);
+  if (pairs === undefined) return undefined;
+  const judged = place.path === "" ? pairs.filter((pair) => !isExtension(pair)) : pairs;
+  const { meant, problems } = judgeKeys(judged, schema, reader.root, choice);
+  for (const [pair, problem] of problems) {
     report(reader, { ...place, offset: startOf(pair.key) ?? place.offset }, problem);
   }
-  // What a merge key was to bring is not missing besides.
-  const pairs = [...merged.own, ...merged.brought];
   const draft: Record<string, unknown> = {};
   for (const [key, field] of Object.entries(schema.shape)) {
     const pair = pairsOf(pairs, key)[0] ?? meant.get(key);
@@ -93,7 +97,7 @@ function readObject(reader: Reader, schema: z.ZodObject, place: Place, choice?: 
 function readField(reader: Reader, schema: z.ZodType, pair: Pair | undefined, parent: Place): unknown {
   if (pair !== undefined) {
     const offset = startOf(pair.value) ?? startOf(pair.key) ?? parent.offset;
-    return read(reader, schema, { ...parent, node: pair.value ?? null, offset });
+    return read(reader, schema, { path: parent.path, node: pair.value ?? null, offset });
   }
   if (schema.safeParse(undefined).success) return read(reader, schema, { ...parent, node: undefined });
   return report(reader, parent, missingKey(`Add ${parent.path} to the file`));
@@ -109,28 +113,24 @@ function readArray(reader: Reader, element: z.ZodType, place: Place): unknown {
 
 /** A mapping whose keys are for people to choose. Which ones there may be is for a rule to say. */
 function readRecord(reader: Reader, value: z.ZodType, place: Place): unknown {
-  if (value instanceof z.ZodUnknown && isMap(place.node)) {
-    return freeValue(place.node, (node, problem) =>
-      report(reader, { ...place, offset: startOf(node) ?? place.offset }, problem),
-    );
-  }
-  const entries = mapAt(reader, place)?.items.map((pair) => {
+  if (value instanceof z.ZodUnknown && isMap(place.node)) return reader.values.read(place.node);
+  const entries = pairsAt(reader, place)?.map((pair) => {
     const key = String(plain(pair.key));
-    return [key, readField(reader, value, pair as Pair, { ...place, path: join(place.path, key) })];
+    return [key, readField(reader, value, pair, { ...place, path: join(place.path, key) })];
   });
   return entries && Object.fromEntries(entries);
 }
 
 function readUnion(reader: Reader, union: z.ZodDiscriminatedUnion, place: Place): unknown {
-  const map = mapAt(reader, place);
-  if (map === undefined) return undefined;
+  const pairs = pairsAt(reader, place);
+  if (pairs === undefined) return undefined;
   const { discriminator } = union.def;
   const kinds = kindsOf(union);
   const names = kinds.map(({ name }) => name);
   const readAs = ({ schema }: Kind, meant?: string) =>
     readObject(reader, schema, place, { discriminator, kinds, meant });
   const path = join(place.path, discriminator);
-  const pair = pairsOf(map.items, discriminator)[0];
+  const pair = pairsOf(pairs, discriminator)[0];
   if (pair === undefined) {
     const usual = kinds.find((kind) => kind.usual);
     if (usual !== undefined) return readAs(usual);
@@ -157,10 +157,15 @@ function readLeaf(reader: Reader, schema: z.ZodType, place: Place): unknown {
   return problem === undefined ? value : report(reader, place, problem);
 }
 
-function mapAt(reader: Reader, place: Place): Pick<YAMLMap<unknown, unknown>, "items"> | undefined {
-  if (place.node === undefined) return { items: [] };
-  if (isMap(place.node)) return place.node;
-  return wrongType(reader, place, "a mapping", "Write a mapping of keys to values, or remove the key");
+function pairsAt(reader: Reader, place: Place): readonly Pair[] | undefined {
+  if (place.node === undefined) return [];
+  if (!isMap(place.node)) {
+    const remedy = `Write a mapping of keys to values${place.optional ? ", or remove the key" : ""}`;
+    return wrongType(reader, place, "a mapping", remedy);
+  }
+  const { pairs, findings } = merged(place.node, reader.document);
+  for (const finding of findings) reader.findings.push(finding);
+  return pairs;
 }
 
 function wrongType(reader: Reader, place: Place, expected: string, remedy: string): undefined {

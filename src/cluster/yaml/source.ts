@@ -1,5 +1,7 @@
-import { type Document, isAlias, isMap, isScalar, isSeq, LineCounter, type Node, type Pair } from "yaml";
+import { type Document, isMap, isSeq, LineCounter } from "yaml";
 import type { Position } from "../diagnostic.ts";
+import { merged } from "./merge-key.ts";
+import { pairsOf, resolved, startOf } from "./node.ts";
 
 /** Keys and list indices from the top of a file, such as `["spec", "controlPlane", "replicas", 0]`. */
 export type Path = readonly (string | number)[];
@@ -47,7 +49,7 @@ function offsetIn(document: Document, path: Path): number {
   let offset = startOf(document.contents) ?? 0;
   let node = resolved(document.contents, document);
   for (const part of path) {
-    const value: unknown = childOf(node, part);
+    const value: unknown = childOf(node, part, document);
     if (value === undefined) break;
     offset = startOf(value) ?? offset;
     node = resolved(value, document);
@@ -55,34 +57,7 @@ function offsetIn(document: Document, path: Path): number {
   return offset;
 }
 
-function childOf(node: unknown, part: string | number): unknown {
-  if (isMap(node)) return pairsOf(node.items, String(part))[0]?.value ?? undefined;
+function childOf(node: unknown, part: string | number, document: Document): unknown {
+  if (isMap(node)) return pairsOf(merged(node, document).pairs, String(part))[0]?.value ?? undefined;
   return isSeq(node) && typeof part === "number" ? node.items[part] : undefined;
-}
-
-/** The pairs of a mapping whose key is `key`. */
-export function pairsOf(pairs: readonly Pair[], key: string): Pair[] {
-  return pairs.filter((pair) => keyOf(pair) === key);
-}
-
-/** A pair's key as text; undefined for keys that are lists, mappings or aliases. */
-export function keyOf(pair: Pair): string | undefined {
-  return isScalar(pair.key) ? String(pair.key.value) : undefined;
-}
-
-/** What an alias stands for, any other node itself; undefined for nothing, and for an alias without its anchor. */
-export function resolved(node: unknown, document: Document): unknown {
-  return isAlias(node) ? node.resolve(document) : (node ?? undefined);
-}
-
-/** The offset of a node's first character; undefined for what is not there. */
-export function startOf(node: unknown): number | undefined {
-  return (node as Node | null | undefined)?.range?.[0];
-}
-
-/** A node's value for a message: lists and mappings are only distinguished, never built. */
-export function plain(node: unknown): unknown {
-  if (isScalar(node)) return node.value;
-  if (isSeq(node)) return [];
-  return isMap(node) ? {} : null;
 }

@@ -42,7 +42,12 @@ export function readTokens(text: string): Tokens {
     }
     tokens.push(...parser.next(lexeme));
     if (parser.stack.length > mostDepth) {
-      return refuse(offset, "Q006", "Lists and mappings are nested too deeply", "A cluster file needs six levels");
+      return refuse(
+        offset,
+        "Q006",
+        "Lists and mappings are nested too deeply",
+        "Nest at most 30 levels, the values of charts included",
+      );
     }
     offset = parser.offset;
   }
@@ -50,7 +55,7 @@ export function readTokens(text: string): Tokens {
   return { tokens };
 }
 
-const smaller = "Write only one cluster into each file";
+const smaller = "Shorten the values of charts, which may have 96 KiB together, and write one cluster into each file";
 
 function refuse(offset: number, code: "Q005" | "Q006" | "Q007" | "Q008", message: string, remedy: string): Tokens {
   return { refused: { offset, problem: { code, message, remedy } } };

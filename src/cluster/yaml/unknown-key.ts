@@ -4,7 +4,8 @@ import { plannedKeys } from "../file/value-refusal.ts";
 import { nearest } from "../nearest.ts";
 import type { Problem } from "../problem.ts";
 import { either, quote } from "../quote.ts";
-import { keyOf } from "./source.ts";
+import { foreignSpelling } from "./foreign-keys.ts";
+import { keyOf } from "./node.ts";
 import { type KindChoice, kindsOf, unwrapped } from "./union.ts";
 
 /** What is wrong with the keys of a mapping, and where the value of a key stands that is only misspelt. */
@@ -49,7 +50,9 @@ function meantKeys(pairs: readonly Pair[], keys: readonly string[]): Map<Pair, s
   for (const pair of pairs) {
     const key = keyOf(pair);
     if (key === undefined || keys.includes(key)) continue;
-    const candidate = nearest(key, missing);
+    const foreign = foreignSpelling(key, keys);
+    const candidate =
+      foreign === undefined ? nearest(key, missing) : missing.find((each) => each === foreign.key && !foreign.write);
     if (candidate === undefined) continue;
     meant.set(pair, candidate);
     missing = missing.filter((other) => other !== candidate);
@@ -78,21 +81,25 @@ function keyOfOtherKind(key: string, choice?: KindChoice): Problem | undefined {
 /** The problem of a key that its mapping does not know, with the likeliest way out. */
 function unknownKey(pair: Pair, keys: readonly string[], meant: string | undefined, root: z.ZodType): Problem {
   const key = keyOf(pair) ?? "";
+  const message = `There is no key ${quote(key)}`;
+  const foreign = foreignSpelling(key, keys);
+  if (foreign !== undefined)
+    return { code: "Q010", message, remedy: `Write ${foreign.write ?? `${foreign.key} instead`}` };
   const near = meant ?? nearest(key, keys);
   const anchor = isNode(pair.value) && !isAlias(pair.value) ? pair.value.anchor : undefined;
   const homes = near === undefined ? homesOf(key, root) : [];
   return {
     code: "Q010",
-    message: `There is no key ${quote(key)}`,
+    message,
     remedy: near !== undefined ? `Did you mean ${near}?` : (withAnchor(anchor) ?? elsewhere(homes, keys)),
   };
 }
 
-/** A key that only holds what others refer to cannot go before they do without it. */
+/** Returns the remedy for a key that holds an anchor, which others may still refer to. */
 function withAnchor(anchor: string | undefined): string | undefined {
   if (anchor === undefined) return undefined;
   const name = quote(anchor).slice(1, -1);
-  return `Replace each *${name} and <<: *${name} by its value, then remove this key`;
+  return `To keep the anchor &${name}, put it under a top-level key that begins with x-, above spec`;
 }
 
 function elsewhere(homes: readonly string[], keys: readonly string[]): string {

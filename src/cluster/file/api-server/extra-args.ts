@@ -1,9 +1,18 @@
 import * as z from "zod";
 import { quote } from "../../quote.ts";
 import type { Section, SectionRule } from "../section.ts";
+import { typeRemedies } from "../value-refusal.ts";
 
 const schema = z
-  .record(z.string(), z.string().meta({ title: "Value", description: "The argument's value, as text." }))
+  .record(
+    z.string(),
+    z
+      .string()
+      .meta({ title: "Value", description: "The argument's value, as text." })
+      .register(typeRemedies, {
+        remedy: (value) => (Array.isArray(value) ? "Join the entries with commas, such as A,B" : undefined),
+      }),
+  )
   .default({})
   .meta({
     title: "Extra arguments",
@@ -14,6 +23,9 @@ const schema = z
 /** What is refused of `name=value`, and why. The first row that matches counts. */
 const refused: readonly (readonly [pattern: RegExp, why: string, remedy?: string])[] = [
   [/[^ -~]|--[a-z-]{1,64}=/, "has a value that is not one argument", "Write one line of ASCII for each argument"],
+  [/^((contention-)?profiling|enable-logs-handler)=false$/, "is false already"],
+  [/^anonymous-auth=false$/, "is not needed: anonymous users reach only /livez, /readyz and /healthz"],
+  [/^authorization-mode=(Node,RBAC|RBAC,Node)$/, "is Node,RBAC already"],
   [/^(oidc-|authentication-|anonymous-auth=|token-auth-)/, "decides who logs in", "Use authentication.issuers"],
   [/^audit-(policy-file|log-path|webhook-config-file)=/, "is set by Quorate", "Use audit.rules or audit.webhook"],
   [/^audit-webhook-mode=/, "could let all requests wait for the webhook"],

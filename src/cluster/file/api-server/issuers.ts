@@ -1,15 +1,29 @@
 import * as z from "zod";
 import type { Violation } from "../../violation.ts";
 import type { Section, SectionRule } from "../section.ts";
+import { typeRemedies } from "../value-refusal.ts";
 import { certificateAuthority, formed, httpsUrl } from "./remote.ts";
 
 const google = "https://accounts.google.com";
-/** Anybody can get a token from these, for any audience. With a claim that says whose it is. */
-const publicIssuers = new Map([
-  [google, "hd"],
-  ["https://token.actions.githubusercontent.com", "repository_owner_id"],
-  ["https://gitlab.com", "namespace_id"],
+/** Anybody can get a token from these, for any audience. Each has claims that say whose it is; the first is recommended. */
+const publicIssuers = new Map<string, readonly string[]>([
+  [google, ["hd", "email", "sub"]],
+  [
+    "https://token.actions.githubusercontent.com",
+    "repository_owner_id repository_owner repository repository_id enterprise enterprise_id actor actor_id workflow_ref sub".split(
+      " ",
+    ),
+  ],
+  [
+    "https://gitlab.com",
+    "namespace_id namespace_path project_id project_path user_id user_login user_email ci_config_ref_uri sub".split(
+      " ",
+    ),
+  ],
 ]);
+const discoveryPath = /\/\.well-known\/openid-configuration\/?$/;
+const onlyTextClaims =
+  "Remove it: Kubernetes can require only claims that the token has as text. With usernameClaim: email, it checks email_verified itself";
 const word = /^[!-~]{1,255}$/;
 
 function claim(title: string, description: string) {
@@ -39,7 +53,15 @@ const issuer = z
     usernameClaim: claim("Username claim", "The claim that names the user, such as `email`.").default("sub"),
     groupsClaim: claim("Groups claim", "The claim that lists the user's groups. Default: no groups.").optional(),
     requiredClaims: z
-      .record(z.string(), z.string().meta({ title: "Value", description: "The text that the claim must be." }))
+      .record(
+        z.string(),
+        z
+          .string()
+          .meta({ title: "Value", description: "The text that the claim must be." })
+          .register(typeRemedies, {
+            remedy: (value) => (typeof value === "boolean" || Array.isArray(value) ? onlyTextClaims : undefined),
+          }),
+      )
       .default({})
       .meta({
         title: "Required claims",
@@ -73,6 +95,9 @@ const differ: Rule = (all) =>
 const areUsable: Rule = (all) =>
   all.flatMap(({ url, audiences, groupsClaim, requiredClaims = {} } = {}, index) => [
     ...(audiences?.length === 0 ? [bad([index, "audiences"], "There is no audience", "List the client ID")] : []),
+    ...(discoveryPath.test(url ?? "")
+      ? [bad([index, "url"], "This is the issuer's discovery document", "Remove /.well-known/openid-configuration")]
+      : []),
     ...(url === google && groupsClaim !== undefined
       ? [bad([index, "groupsClaim"], "Google's tokens have no groups", "Remove the key, and bind roles to users")]
       : []),
@@ -85,11 +110,21 @@ const areUsable: Rule = (all) =>
 
 const areNarrow: Rule = (all) =>
   all.flatMap(({ url = "", requiredClaims = {} } = {}, index) => {
-    const owner = publicIssuers.get(url);
-    if (owner === undefined || Object.keys(requiredClaims).length > 0) return [];
+    const owners = publicIssuers.get(url);
+    if (owners === undefined || owners.some((name) => Object.hasOwn(requiredClaims, name))) return [];
     const message = `Anybody can get a token from ${url}, and has the rights of system:authenticated with it`;
-    return [{ path: [index, "url"], problem: { code: "Q126", message, remedy: `Add ${owner} to requiredClaims` } }];
+    return [{ path: [index, "url"], problem: { code: "Q126", message, remedy: `Add ${owners[0]} to requiredClaims` } }];
   });
 
+/** A warning only: a few issuers do send these claims as text. */
+const requireText: Rule = (all) =>
+  all.flatMap(({ requiredClaims = {} } = {}, index) =>
+    Object.entries(requiredClaims).flatMap(([name, value]): Violation[] => {
+      if (!/^(email|phone_number)_verified$/.test(name) || value === undefined) return [];
+      const message = `OpenID Connect defines ${name} as a boolean, and the API would refuse every token that has it so`;
+      return [{ path: [index, "requiredClaims", name], problem: { code: "Q123", message, remedy: onlyTextClaims } }];
+    }),
+  );
+
 /** Whose tokens people log in with. */
-export const issuers = { schema, rules: [differ, areUsable, areNarrow] } satisfies Section<typeof schema>;
+export const issuers = { schema, rules: [differ, areUsable, areNarrow, requireText] } satisfies Section<typeof schema>;
