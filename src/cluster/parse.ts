@@ -9,6 +9,7 @@ import { workers } from "./file/workers.ts";
 import { diagnose } from "./problem.ts";
 import { chartRules } from "./rules/charts.ts";
 import { diskTypeFits } from "./rules/disk-type.ts";
+import { limitRules } from "./rules/limits.ts";
 import { metricsHaveNetwork, nodesHaveNetwork } from "./rules/pod-network.ts";
 import { poolRules } from "./rules/pools.ts";
 import { namesAreUnique, namesInSharedZones } from "./rules/replica-names.ts";
@@ -25,6 +26,7 @@ const rules: readonly Rule[] = [
   namesAreUnique,
   diskTypeFits,
   ...poolRules,
+  ...limitRules,
   nodesHaveNetwork,
   metricsHaveNetwork,
   (file) => {

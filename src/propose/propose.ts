@@ -1,5 +1,6 @@
 import { atLeastRevert, planChange, refusedPlan } from "../change/plan-change.ts";
 import type { ClusterSpec } from "../cluster/cluster-spec.ts";
+import type { Objection } from "../cluster/objection.ts";
 import { desiredControlPlane } from "../constructs/desired.ts";
 import { stackSettings } from "../constructs/synth.ts";
 import type { Basis, Plan } from "../plan/plan.ts";
@@ -19,6 +20,7 @@ import type { Topology } from "../topology/topology.ts";
 import { clearanceOf } from "./clearance.ts";
 import { detailPlan } from "./detail-plan.ts";
 import { withKeptValues } from "./kept-values.ts";
+import { withinLimits } from "./limits.ts";
 import { missingZones } from "./missing-zones.ts";
 
 export interface Proposal {
@@ -35,6 +37,8 @@ export interface Proposal {
   readonly drift?: readonly ResourceChange[];
   /** For a deletion: what add-ons have made; undefined where GCE was not asked. */
   readonly made?: Made | undefined;
+  /** What the project objects to in this plan's steps; absent where GCE was not asked. */
+  readonly objections?: readonly Objection[];
 }
 
 /**
@@ -58,8 +62,12 @@ export function propose(proposal: Proposal): Plan {
   const missing = zones === undefined || deletesCluster(request) ? [] : missingZones(spec, zones);
   const fit =
     missing.length > 0 ? refusedPlan(spec.name, observed, missing) : fitting(change, observed, snapshot, request);
+  const { objections = [] } = proposal;
+  const limited = deletesCluster(request) ? fit : withinLimits(fit, { spec, observed, health, request, objections });
   const possible =
-    observed !== null && drift.length > 0 && !deletesCluster(request) ? atLeastRevert(fit, observed, drift) : fit;
+    observed !== null && drift.length > 0 && !deletesCluster(request)
+      ? atLeastRevert(limited, observed, drift)
+      : limited;
   const diagnostics = [...possible.diagnostics, ...missingGrants(possible, observed, snapshot)];
   return detailPlan({ ...possible, diagnostics }, observed, stackSettings(spec), basis, drift, clearance?.volumes);
 }

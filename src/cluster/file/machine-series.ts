@@ -11,6 +11,8 @@ interface MachineSeries {
   readonly arm?: true;
   /** A stopped instance can change between all series that have this. Between others it cannot. */
   readonly changesSeries?: true;
+  /** Their machines come with GPUs. */
+  readonly gpus?: true;
 }
 
 const persistentDisk = ["pd-ssd", "pd-balanced", "pd-standard"] as const;
@@ -18,7 +20,7 @@ const solidState = ["pd-ssd", "pd-balanced", "hyperdisk-balanced"] as const;
 const hyperdisk = ["hyperdisk-balanced"] as const;
 
 /**
- * The series without accelerators, as Google's documentation had them in December 2025. Each one that takes Persistent Disk
+ * The series, as Google's documentation had them in December 2025. Each one that takes Persistent Disk
  * has to be here, because clusters of it exist: a change of their disks would replace their replicas.
  */
 const table: readonly MachineSeries[] = [
@@ -28,6 +30,10 @@ const table: readonly MachineSeries[] = [
   { names: "c3 c3d m3 z3", disks: solidState },
   { names: "c4a n4a", disks: hyperdisk, arm: true },
   { names: "c4 c4d n4 n4d m4 x4", disks: hyperdisk },
+  { names: "a2", disks: persistentDisk, gpus: true },
+  { names: "g2", disks: ["pd-ssd", "pd-balanced"], gpus: true },
+  { names: "a3 a4 g4", disks: hyperdisk, gpus: true },
+  { names: "a4x", disks: hyperdisk, gpus: true, arm: true },
 ];
 
 /** Since the fourth generation, new series take Hyperdisk only. */
@@ -44,6 +50,22 @@ export function disksOf(machineType: string): readonly DiskType[] {
 /** Whether a machine has an Arm processor. */
 export function isArm(machineType: string): boolean {
   return seriesOf(machineType).arm === true;
+}
+
+/** True if machines of this type have GPUs. They cannot migrate while they run. */
+export function hasGpus(machineType: string): boolean {
+  return seriesOf(machineType).gpus === true;
+}
+
+/** Says why kubeadm would not set up a control plane on this machine type; undefined if it would. */
+export function kubeadmShortfall(machineType: string): { message: string; remedy: string } | undefined {
+  const [, customMb] = /custom-\w+-(\d+)/.exec(machineType) ?? [];
+  const hasOneCpu = /^[fg]1-|-(standard|highmem|highcpu)-1$|custom-1-/.test(machineType);
+  if (!hasOneCpu && machineType !== "e2-micro" && !(Number(customMb) < 1700)) return undefined;
+  return {
+    message: `${machineType} has ${hasOneCpu ? "one CPU" : "too little memory"}, and kubeadm needs 2 CPUs and 1700 MB for a replica`,
+    remedy: "Choose a larger machine type, such as e2-standard-2",
+  };
 }
 
 /** Whether a stopped instance can change from one machine type to the other. */

@@ -1,6 +1,6 @@
 import * as z from "zod";
 import type { Violation } from "../violation.ts";
-import { overlap, parseCidr } from "./cidr.ts";
+import { type Cidr, overlap, parseCidr } from "./cidr.ts";
 import { cidr, ipAddress, named } from "./fields.ts";
 import { networkName } from "./names.ts";
 import type { Section, SectionRule } from "./section.ts";
@@ -68,6 +68,35 @@ const rangeSizes: Rule = (network) =>
     return [{ path: [key], problem: { code: "Q039", message, remedy } }];
   });
 
+/** Returns how many nodes get a /24 of the pod range; undefined if the range is not valid. */
+export function nodeCapacity(network?: {
+  readonly podCidr?: string | undefined;
+}): { range: string; nodes: number } | undefined {
+  const range = network?.podCidr ?? "";
+  const size = parseCidr(range)?.size;
+  return size === undefined || size < 2048 ? undefined : { range, nodes: size / 256 };
+}
+
+/** Addresses that kernels do not route to pods or services. Link-local services work, as long as they hide no metadata server. */
+const reserved = [
+  { range: "0.0.0.0/8", use: "unspecified addresses" },
+  { range: "127.0.0.0/8", use: "loopback" },
+  { range: "169.254.169.254/32", use: "the metadata server" },
+  { range: "169.254.0.0/16", use: "link-local addresses", only: "podCidr" },
+  { range: "224.0.0.0/4", use: "multicast" },
+];
+
+const rangesRoutable: Rule = (network) =>
+  sizes.flatMap(({ key, least }): Violation[] => {
+    const own = parseCidr(network[key] ?? "");
+    if (own === undefined || own.prefix < least) return [];
+    const hit = reserved.find(({ range, only = key }) => only === key && overlap(own, parseCidr(range) as Cidr));
+    if (hit === undefined) return [];
+    const message = `${network[key]} overlaps ${hit.range}, which is reserved for ${hit.use}`;
+    const remedy = `Choose a private range, such as ${key === "podCidr" ? goodPods : defaultServices}`;
+    return [{ path: [key], problem: { code: "Q104", message, remedy } }];
+  });
+
 /** Pods and services have no address in common. */
 const rangesApart: Rule = ({ podCidr, serviceCidr }) => {
   const pods = parseCidr(podCidr ?? "");
@@ -111,6 +140,6 @@ const natIpsOfOwnNat: Rule = ({ egress, natIps }) => {
 /** Where the cluster lives and which addresses it uses. */
 export const network = {
   schema,
-  rules: [rangeSizes, rangesApart, besideSubnetworks, natIpsOfOwnNat],
+  rules: [rangeSizes, rangesRoutable, rangesApart, besideSubnetworks, natIpsOfOwnNat],
   metadata: z.object({ podCidr: z.string(), serviceCidr: z.string() }),
 } satisfies Section<typeof schema>;
