@@ -1,4 +1,4 @@
-/** Mutation testing of the planner: `npm run test:mutation`, see docs/mutation-testing.md. */
+/** Mutation testing of the planner: `npm run test:mutation`, see CONTRIBUTING.md. */
 
 // The same plans and torn steps for every mutant.
 process.env.QUORATE_SEED ??= "1";

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../schema/cluster.schema.json
-# Load balancers for Services, and persistent disks for claims. They need a grant after the first apply: docs/cloud-add-ons.md.
+# Load balancers for Services, and persistent disks for claims. They need a grant after the first apply: docs/workloads.md.
 apiVersion: quorate.dev/v1
 kind: Cluster
 metadata:

@@ -1,5 +1,5 @@
 /**
- * `npm run test:claims`: for each claim of docs/security.md, breaks a line of the code in a copy of the repository and sees
+ * `npm run test:claims`: for each claim of test/claims/README.md, breaks a line of the code in a copy of the repository and sees
  * whether the claim's test notices. `-- WORD` runs the mutations that have this word in them. Exit code 1 if a test did not
  * notice, or does not pass to begin with.
  */

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../schema/cluster.schema.json
 # Calico as the network of pods.
-# Nobody has applied this file. Read docs/charts.md first.
+# Nobody has applied this file. Read docs/workloads.md first.
 apiVersion: quorate.dev/v1
 kind: Cluster
 metadata:

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../schema/cluster.schema.json
 # ingress-nginx, for those who still depend on it. It is retired: since March 2026 it gets no security fixes.
-# Nobody has applied this file. Read docs/charts.md first.
+# Nobody has applied this file. Read docs/workloads.md first.
 apiVersion: quorate.dev/v1
 kind: Cluster
 metadata:

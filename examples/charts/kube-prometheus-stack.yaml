@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../schema/cluster.schema.json
 # Two of Prometheus and three of Alertmanager, spread over zones, each with a disk.
-# Nobody has applied this file. Read docs/charts.md first.
+# Nobody has applied this file. Read docs/workloads.md first.
 apiVersion: quorate.dev/v1
 kind: Cluster
 metadata:

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../schema/cluster.schema.json
 # Ceph on persistent disks: volumes of the class `ceph` have a copy in each of three zones.
-# Nobody has applied this file. Read docs/charts.md first.
+# Nobody has applied this file. Read docs/workloads.md first.
 apiVersion: quorate.dev/v1
 kind: Cluster
 metadata:

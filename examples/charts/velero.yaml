@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../schema/cluster.schema.json
 # Velero copies objects, and the files of volumes, to a bucket each night.
-# Nobody has applied this file. Read docs/charts.md first.
+# Nobody has applied this file. Read docs/workloads.md first.
 apiVersion: quorate.dev/v1
 kind: Cluster
 metadata:

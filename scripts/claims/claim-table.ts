@@ -6,10 +6,9 @@ export interface Claim {
   readonly tests: readonly { readonly file: string; readonly names: readonly string[] }[];
 }
 
-/** The claims of docs/security.md. */
+/** Reads the table of security claims. */
 export function readClaims(): Claim[] {
-  const [, table = ""] = readFileSync("docs/security.md", "utf8").split("## Claims, and the tests that hold them");
-  const rows = (table.split("\n## ")[0] ?? "").matchAll(/^\| (?!Claim |---)(.+?) \| (.+) \|$/gm);
+  const rows = readFileSync("test/claims/README.md", "utf8").matchAll(/^\| (?!Claim |---)(.+?) \| (.+) \|$/gm);
   return [...rows].map(([, claim = "", cited = ""]) => ({
     claim,
     tests: [...cited.matchAll(/`(test\/[\w./-]+)`(?:: ([^`]*?))?(?=; `test\/|$)/g)].map(

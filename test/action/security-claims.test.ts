@@ -7,7 +7,7 @@ const claims = readClaims();
 const mutations = await readMutations();
 const has = (file: string, name: string) => titlesIn(file).some((title) => title.includes(name));
 
-describe("docs/security.md names, for each claim, a test that would notice", () => {
+describe("test/claims/README.md names, for each claim, a test that would notice", () => {
   test("there are claims", () => {
     expect(claims.length).toBeGreaterThan(10);
   });

@@ -8,9 +8,9 @@ const read = (name: string) => readFileSync(`examples/charts/${name}`, "utf8");
 describe.each(readdirSync("examples/charts"))("C3, C7: examples/charts/%s", (name) => {
   const file = clusterFile(name, read(name));
 
-  test("has no diagnostic, and docs/charts.md leads to it", () => {
+  test("has no diagnostic, and docs/workloads.md leads to it", () => {
     expect(file.diagnostics).toEqual([]);
-    expect(readFileSync("docs/charts.md", "utf8")).toContain(`(../examples/charts/${name})`);
+    expect(readFileSync("docs/workloads.md", "utf8")).toContain(`(../examples/charts/${name})`);
   });
 
   test("names only storage classes, ranges, zones and load balancers that its cluster has", () => {

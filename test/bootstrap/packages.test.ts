@@ -1,7 +1,7 @@
 import { expect, test } from "@jest/globals";
 import { instanceFile, instanceFiles } from "../../src/bootstrap/instance-files.ts";
 
-/** Which packages a package may import, besides what is at the root and itself (docs/replicas.md). */
+/** Which packages a package may import, besides what is at the root and itself (docs/architecture.md). */
 const granted: Readonly<Record<string, readonly string[]>> = {
   roles: ["agent", "endpoint", "etcd", "kubeadm"],
   kubeadm: ["endpoint", "etcd"],

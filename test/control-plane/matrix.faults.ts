@@ -32,7 +32,7 @@ const delayMs = 200;
 
 // What a control plane of three goes through without anybody's help. Clients write and read all the time. Without root
 // there are no namespaces.
-(canMakeNamespaces ? describe : describe.skip)("C1 to C6, B4: faults of a real control plane", () => {
+(canMakeNamespaces ? describe : describe.skip)("B4: faults of a real control plane", () => {
   let lab: ControlPlaneLab;
   let created = 0;
   const phases = new Phases();

@@ -18,7 +18,7 @@ const topologies: readonly (Wanted & { readonly title: string })[] = [
 /** Longer than etcd's election time and the load balancer's patience. */
 const faultMs = 15_000;
 
-// docs/topologies.md compares what the two tables say.
+// docs/measurements.md compares what the two tables say.
 (canMakeNamespaces ? describe : describe.skip).each(topologies)("B1: $title", ({ title: _, ...wanted }) => {
   const replicas = replicaNames("life", wanted.zones);
   const voters = wanted.nodes === undefined ? replicas : nodeNames("life", wanted.nodes);

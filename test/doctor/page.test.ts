@@ -64,7 +64,7 @@ describe("docs/getting-started-gcp.md", () => {
     expect(commands).toContain(keepVersions("$BUCKET", [forgetLocks]));
   });
 
-  test("C4: names every organization policy that doctor knows, in its words", () => {
+  test("D12: names every organization policy that doctor knows, in its words", () => {
     for (const [name, { stops, instead }] of Object.entries(constraints)) {
       const otherwise = instead === undefined ? "" : `; or ${instead.replace(/^set (.*)$/, "set `$1`")}`;
       expect(page).toContain(`| \`${name}\` | ${stops}${otherwise} |`);

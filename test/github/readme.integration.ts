@@ -5,17 +5,15 @@ import { closeWorld, only } from "./stage/prod.ts";
 import { act } from "./stage/stage.ts";
 import { World } from "./stage/world.ts";
 
-const readme = readFileSync("README.md", "utf8");
-
 /** The blocks of YAML below a heading, as somebody copies them. */
-function blocks(heading: string): string[] {
-  const [, section = ""] = readme.split(`\n## ${heading}\n`);
+function blocks(page: string, heading: string): string[] {
+  const [, section = ""] = readFileSync(page, "utf8").split(`\n## ${heading}\n`);
   const fences = (section.split("\n## ")[0] ?? "").matchAll(/^( *)```yaml\n([\s\S]*?)^ *```$/gm);
   return [...fences].map(([, margin = "", text = ""]) => text.replaceAll(new RegExp(`^${margin}`, "gm"), ""));
 }
 
-const [cluster = ""] = blocks("The cluster file");
-const [workflow = "", added = ""] = blocks("On a pull request");
+const [cluster = ""] = blocks("README.md", "The cluster file");
+const [workflow = "", added = ""] = blocks("docs/action.md", "A first plan");
 const path = "clusters/prod.yaml";
 
 let world: World;
@@ -24,7 +22,7 @@ beforeEach(async () => {
 });
 afterEach(() => closeWorld(world));
 
-describe("README: from nothing to a first plan on a pull request", () => {
+describe("docs/action.md: from the README's cluster file to a first plan on a pull request", () => {
   test("what it says, done literally, gives the comment in its picture", async () => {
     const last = cluster.match(/^ +zone: .*\n/gm)?.at(-1) ?? "";
     const opened = await world.openPullRequest({ by: "wren", files: { [path]: cluster.replace(last, last + added) } });

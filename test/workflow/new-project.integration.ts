@@ -21,7 +21,7 @@ const enable = (api: string) =>
   });
 
 test(
-  "C4: an apply that meets an API that is off names the command that switches it on, and goes on after it",
+  "D12: an apply that meets an API that is off names the command that switches it on, and goes on after it",
   async () => {
     const args = ["apply", await bench.write({ zones: "b", backend: "local" }), "--yes", "--gate-timeout", "60"];
     for (const api of ["compute", "iam", "secretmanager"]) {
