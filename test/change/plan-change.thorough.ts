@@ -8,7 +8,7 @@ import { observe } from "../../src/topology/observe.ts";
 import type { Topology } from "../../src/topology/topology.ts";
 import { applied } from "../kit/cluster/applied.ts";
 import { atRest, choices, type Mode, settings } from "../kit/cluster/cluster-fixture.ts";
-import { byAddress, tear } from "../kit/cluster/tear.ts";
+import { byAddress, precedesGrants, tear } from "../kit/cluster/tear.ts";
 import { brokenRules } from "./rules.ts";
 
 const pool = ["b", "c", "d", "e@b", "f@c"];
@@ -115,9 +115,10 @@ describe("planChange", () => {
         if (torn === undefined || torn.after === null) return;
         const before = byAddress(applied(synth(settings, torn.before)));
         const after = byAddress(applied(synth(settings, torn.after)));
-        const observation = observe(tear(before, after, stage, () => through.next().value));
-        if (observation.kind === "lost") return;
-        expect(observation.kind).not.toBe("foreign");
+        const left = tear(before, after, stage, () => through.next().value);
+        const observation = observe(left);
+        if (observation.kind === "lost" && precedesGrants(before, left)) return;
+        expect(["cluster", "none"]).toContain(observation.kind);
         const observed = observation.kind === "cluster" ? observation.topology : null;
         const plan = planChange(observed, target);
         expect(plan.diagnostics.filter(({ severity }) => severity === "error")).toEqual([]);

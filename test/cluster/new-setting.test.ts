@@ -1,79 +1,57 @@
-import { readdirSync, readFileSync } from "node:fs";
-import { join } from "node:path";
-import { expect, test } from "@jest/globals";
-import { access } from "../../src/cluster/file/endpoint/access.ts";
-import { network } from "../../src/cluster/file/network.ts";
+import { describe, expect, test } from "@jest/globals";
+import { parseDocument } from "yaml";
+import { planChange } from "../../src/change/plan-change.ts";
+import { parseClusterFile } from "../../src/cluster/parse.ts";
+import { synth } from "../../src/constructs/synth.ts";
+import { desiredTopology } from "../../src/topology/desired.ts";
+import { logicalId, resourceType } from "../../src/topology/names.ts";
+import { observe } from "../../src/topology/observe.ts";
+import { type Resource, View } from "../../src/topology/resource.ts";
+import type { Topology } from "../../src/topology/topology.ts";
+import { applied } from "../kit/cluster/applied.ts";
+import { settings, startupScript } from "../kit/cluster/cluster-fixture.ts";
+import { clusterText } from "../kit/cluster/cluster-text.ts";
 
-/** Not of the file's settings: what people get as a new file, GCE's own words, and checks of projects, which ask what a file says. */
-const others = /^(cluster\/edit\/new-cluster-file\.ts|doctor\/|local-cloud\/)/;
+/** Values by their path below `spec`. */
+type Values = Readonly<Record<string, unknown>>;
 
-/** Text of every other file of src, by path. */
-const sources = new Map(
-  readdirSync("src", { recursive: true, encoding: "utf8" })
-    .filter((path) => /\.(ts|py)$/.test(path) && !others.test(path))
-    .map((path) => [path, readFileSync(join("src", path), "utf8")]),
-);
-
-/** Files in which a key stands as a word, as TypeScript writes it or as Python does. */
-function filesWith(key: string): string[] {
-  const python = key.replace(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`);
-  const word = new RegExp(`\\b(${key}|${python})\\b`);
-  return [...sources].flatMap(([path, text]) => (word.test(text) ? [path] : [])).sort();
+function topologyWith(values: Values): Topology {
+  const document = parseDocument(clusterText({ name: "prod", zones: "b" }));
+  for (const [path, value] of Object.entries(values)) document.setIn(["spec", ...path.split(".")], value);
+  const { spec, diagnostics } = parseClusterFile(String(document), "cluster.yaml");
+  if (spec === undefined) throw new Error(JSON.stringify(diagnostics));
+  return desiredTopology(spec, startupScript);
 }
 
-const instance = "bootstrap/instance/quorate";
-const configuration = `${instance}/kubeadm/configuration.py`;
-const endpoints = ["external", "internal"].map((kind) => `${instance}/endpoint/${kind}.py`);
+const resourcesWith = (values: Values): Resource[] => applied(synth(settings, topologyWith(values)));
 
-test.each([
-  [
-    "podCidr",
-    `${instance}/settings.py`,
-    [...endpoints, configuration, "addons/flannel/flannel.ts", "constructs/firewall.ts"],
-  ],
-  ["serviceCidr", `${instance}/settings.py`, [configuration]],
-  ["egress", "topology/settings.ts", ["change/settings/settings-title.ts", "constructs/network.ts"]],
-  ["natIps", "topology/settings.ts", ["constructs/network.ts"]],
-])(
-  "the setting %s stands in its section of the file, in what reads it and in what uses it, and nowhere else",
-  (key, reads, uses) => {
-    expect(filesWith(key)).toEqual([...uses, "cluster/file/network.ts", reads].sort());
-  },
-);
+const pods = { "network.podCidr": "10.64.0.0/14" };
+const services = { "network.serviceCidr": "10.112.0.0/16" };
+const port = { "endpoint.port": 443 };
+const names = { "endpoint.extraSans": ["api.example.com"] };
+const ownNat = { "network.egress": "existingNat", "network.natIps": ["198.51.100.7"] };
 
-/** It can change on a cluster that exists, and a plan waits until each replica reports that it has. */
-const changeable = "extraSans";
+describe.each<{ values: Values; outcome: readonly string[] }>([
+  { values: pods, outcome: ["Q050"] },
+  { values: services, outcome: ["Q050"] },
+  { values: port, outcome: ["Q050"] },
+  { values: names, outcome: ["update-settings"] },
+  { values: ownNat, outcome: ["update-settings"] },
+])("the setting $values", ({ values, outcome }) => {
+  test("is read back from Terraform's state", () => {
+    expect(topologyWith(values)).not.toEqual(topologyWith({}));
+    expect(observe(resourcesWith(values))).toEqual({ kind: "cluster", topology: topologyWith(values) });
+  });
 
-test(`what a setting touches that can change, and that replicas report: ${changeable}`, () => {
-  expect(filesWith(changeable)).toEqual(
-    [
-      ...["agent/status.py", "kubeadm/api_certificate.py", "kubeadm/commands.py", "kubeadm/configuration.py"].map(
-        (path) => `${instance}/${path}`,
-      ),
-      ...[`${instance}/roles/api_server.py`, `${instance}/roles/control_plane.py`],
-      ...[`${instance}/settings.py`, "cluster/file/endpoint/access.ts"],
-      ...[
-        "change/required-gates.ts",
-        "change/settings/settings-title.ts",
-        "topology/settings.ts",
-        "topology/status-report.ts",
-      ],
-      // A proxy on nodes may be at an address of its own.
-      "cli/node-proxy.ts",
-      ...["probe/checks/certificate-names.ts", "probe/view.ts", "workflow/wait-gates.ts"],
-    ].sort(),
-  );
+  test(`leads to ${outcome} on a cluster that exists`, () => {
+    const { steps, diagnostics } = planChange(topologyWith({}), topologyWith(values));
+    const errors = diagnostics.filter(({ severity }) => severity === "error");
+    expect([...steps.map(({ kind }) => kind), ...errors.map(({ code }) => code)]).toEqual(outcome);
+  });
 });
 
-const metadata = [
-  ...Object.keys(network.metadata.shape).map((key) => [key, "cluster/file/network.ts"] as const),
-  ...Object.keys(access.metadata)
-    .filter((key) => key !== "address" && key !== changeable)
-    .map((key) => [key, "cluster/file/endpoint/access.ts"] as const),
-];
-
-// Reports show people where the API is.
-test.each(metadata)("from the file to the instance, only its section knows the setting %s", (key, section) => {
-  const between = filesWith(key).filter((path) => /^(cluster|topology|plan|change|propose|workflow)\//.test(path));
-  expect(between).toEqual([section]);
+test("a NAT of one's own replaces the cluster's, and the firewall admits its addresses", () => {
+  const view = new View(resourcesWith(ownNat));
+  expect(view.ofType(resourceType.routerNat)).toEqual([]);
+  expect(view.get(resourceType.firewall, logicalId.apiInternal)?.texts("source_ranges")).toContain("198.51.100.7/32");
 });

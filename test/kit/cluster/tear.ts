@@ -1,3 +1,4 @@
+import { etcdSecrets, logicalId, secrets } from "../../../src/topology/names.ts";
 import type { Resource } from "../../../src/topology/resource.ts";
 
 export type Resources = ReadonlyMap<string, Resource>;
@@ -5,6 +6,15 @@ export type Resources = ReadonlyMap<string, Resource>;
 /** Resources by their Terraform address. */
 export function byAddress(resources: readonly Resource[]): Resources {
   return new Map(resources.map((resource) => [`${resource.type}.${resource.name}`, resource]));
+}
+
+/**
+ * True if a torn creation has no grant to write the cluster's secrets yet. Only then may its data disks look like a lost cluster:
+ * `tear` can leave them without those grants, although Terraform creates the grants first.
+ */
+export function precedesGrants(before: Resources, left: readonly Resource[]): boolean {
+  const writers = [...secrets, ...etcdSecrets].map(logicalId.secretWriter);
+  return before.size === 0 && !left.some(({ name }) => writers.includes(name));
 }
 
 /**
