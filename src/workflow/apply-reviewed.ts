@@ -24,16 +24,17 @@ export async function applyReviewed(step: DetailedStep, workspace: Workspace): P
 
 /**
  * Announces the topology's membership to every replica, if a killed run has reached only some. Nothing else may
- * change by it, but what is left of `drift` that was set back.
+ * change by it, but what is left of `drift` that was set back. Returns true if there was anything to apply.
  */
 export async function announceToAll(
   topology: Topology,
   workspace: Workspace,
   drift: readonly ResourceChange[] = [],
-): Promise<void> {
+): Promise<boolean> {
   const plan = await workspace.plan(topology);
-  if (plan.changes.some(({ actions, importing }) => importing !== null || !isNothing(actions)))
-    await applyPlanned(plan, topology, topology, workspace, drift);
+  const differs = plan.changes.some(({ actions, importing }) => importing !== null || !isNothing(actions));
+  if (differs) await applyPlanned(plan, topology, topology, workspace, drift);
+  return differs;
 }
 
 /** Writes into the state what refreshing shows, and with it the instances that exist though no state knows them. */

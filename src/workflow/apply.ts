@@ -25,7 +25,7 @@ import { withOrphans } from "./orphans.ts";
 import type { Cloud, Owner, SteadyClock, Storage } from "./ports.ts";
 import { primeReports, readReports } from "./read-reports.ts";
 import { RunError } from "./run-error.ts";
-import { runStep } from "./run-step.ts";
+import { runDeletionStep, runStep } from "./run-step.ts";
 import { applyEventOf } from "./terraform-events.ts";
 import { interrupted } from "./wait-gates.ts";
 import { Workspace } from "./workspace.ts";
@@ -164,7 +164,13 @@ async function applyLocked(options: ApplyOptions, lock: ApplyLock): Promise<Plan
     emit({ event: "step-started", id, of: plan.steps.length, kind, subject, title });
     try {
       const volumes = async () => deleteVolumes(step, await listMade(), { ...options, settings, terraform });
-      await runStep(step, { ...options, signal, workspace, watch, deleteVolumes: volumes });
+      await (deletion ? runDeletionStep : runStep)(step, {
+        ...options,
+        signal,
+        workspace,
+        watch,
+        deleteVolumes: volumes,
+      });
     } catch (error) {
       if (signal.aborted) {
         emit({ event: "interrupted", step: id });

@@ -6,6 +6,7 @@ import { withoutInstance } from "../topology/observe.ts";
 import { isBegun } from "../topology/observe-begun.ts";
 import type { Topology } from "../topology/topology.ts";
 import { driftOf } from "./drift/drift.ts";
+import { replacingAttributes } from "./drift/ignore-changes.ts";
 import { narrowed } from "./drift/opened-rules.ts";
 import { unchanged } from "./drift/unchanged.ts";
 import { unmanagedAttributes } from "./drift/unmanaged-attributes.ts";
@@ -52,6 +53,9 @@ export async function observeLive(workspace: Workspace, storage: Storage, wanted
       const changed = unchanged(plan.changes, topology, stored ?? topology).map(({ address }) => address);
       const configuration = workspace.configuration(topology);
       const back = plan.changes.filter(({ address }) => changed.includes(address));
+      // A deletion needs no resource replaced first. Terraform plans again, without the differences that force it.
+      if (wanted === null && workspace.ignore(replacingAttributes(back)))
+        return observeLive(workspace, storage, wanted);
       const { changes, lasting } = driftOf(narrowed(back, configuration), wanted === null);
       const unplanned = wanted === null ? [] : unmanagedAttributes(plan.priorResources, configuration);
       if (lasting.length + unplanned.length === 0) return { topology, drift: changes };

@@ -2,10 +2,13 @@ import type { DetailedStep } from "../plan/plan.ts";
 import { traits } from "../plan/step.ts";
 import type { Watch } from "../probe/watch.ts";
 import type { ApplyEvent } from "../report/apply-event.ts";
+import { driftLines } from "../report/phrase/drift-phrase.ts";
 import { TerraformError, type TerraformErrorCode } from "../terraform/terraform-error.ts";
 import { sameTopology } from "../topology/equal.ts";
 import type { Topology } from "../topology/topology.ts";
 import { announceToAll, applyReviewed } from "./apply-reviewed.ts";
+import { driftedAttributes } from "./drift/ignore-changes.ts";
+import { confirmSetBack } from "./drift/set-back.ts";
 import { observeStored } from "./observe-live.ts";
 import type { Clock, Cloud, Storage } from "./ports.ts";
 import { RunError } from "./run-error.ts";
@@ -41,7 +44,7 @@ const mostApplies = 2;
  * gates after it. Throws a RunError where any of them does not hold.
  */
 export async function runStep(step: DetailedStep, run: StepRun): Promise<void> {
-  const { before, after, changes } = step;
+  const { before, after } = step;
   if (traits(step).deletesVolumes) return retryTransient(step, run, run.deleteVolumes);
   if (before !== null && needsAnnouncement(step))
     await retryTransient(step, run, () => announceToAll(before, run.workspace));
@@ -53,9 +56,26 @@ export async function runStep(step: DetailedStep, run: StepRun): Promise<void> {
   }
   // No topology shows whether drift needs the second apply.
   if (after !== null && traits(step).reverts)
-    await retryTransient(step, run, () => announceToAll(after, run.workspace, changes));
+    await retryTransient(step, run, () => confirmSetBack(step, after, run.workspace));
   if (traits(step).restarts) run.watch.forget(step.subject);
   await pass("after", step, after, run);
+}
+
+/**
+ * Takes one step of a deletion. Drift that cannot be set back does not stop it: the later steps ignore those attributes, whose
+ * resources they delete anyway.
+ */
+export async function runDeletionStep(step: DetailedStep, run: StepRun): Promise<void> {
+  if (!traits(step).reverts) return runStep(step, run);
+  try {
+    await runStep(step, run);
+  } catch (error) {
+    const isDrift = error instanceof RunError && error.code === "drift";
+    if (run.signal.aborted || !(isDrift || error instanceof TerraformError)) throw error;
+    const lines = [error.message, ...step.changes.flatMap(driftLines).map((line) => `  ${line}`)];
+    run.emit({ event: "message", text: `${lines.join("\n")}\nThe deletion continues without setting this back` });
+  }
+  run.workspace.ignore(driftedAttributes(step.changes));
 }
 
 /**
@@ -70,12 +90,13 @@ function needsAnnouncement(step: DetailedStep): boolean {
 async function retryTransient(
   step: DetailedStep,
   { clock, signal, emit }: StepRun,
-  work: () => Promise<void>,
+  work: () => Promise<unknown>,
 ): Promise<void> {
   for (const [attempt, pauseMs] of [...retryPausesMs, null].entries()) {
     emit({ event: "phase-started", phase: "plan" });
     try {
-      return await work();
+      await work();
+      return;
     } catch (error) {
       if (!(error instanceof TerraformError)) throw error;
       if (pauseMs === null || signal.aborted || !transient.includes(error.code)) throw error.during(whereIn(step));

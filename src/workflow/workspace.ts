@@ -1,6 +1,7 @@
 import { randomUUID } from "node:crypto";
 import { chmod, lstat, mkdir, readdir, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
+import { isDeepStrictEqual } from "node:util";
 import { apartFromTexts } from "../constructs/apart-from-texts.ts";
 import { type StackSettings, synth, type TerraformJson } from "../constructs/synth.ts";
 import { refuseForeignProviders } from "../terraform/foreign-providers.ts";
@@ -11,6 +12,7 @@ import type { Unseen } from "../topology/member-lists.ts";
 import { isBegun } from "../topology/observe-begun.ts";
 import type { Topology } from "../topology/topology.ts";
 import { adopt } from "./adopt.ts";
+import { type IgnoredAttribute, ignoringChanges } from "./drift/ignore-changes.ts";
 import type { Cloud, Storage } from "./ports.ts";
 import { refuseHiddenInstance } from "./refusals/hidden-instance.ts";
 import { refuseNewerRelease, releaseOutput } from "./refusals/newer-release.ts";
@@ -54,6 +56,7 @@ export interface WorkspaceOptions {
 /** Terraform's working directory for one cluster, with the configuration that is planned and applied next. */
 export class Workspace {
   readonly #options: WorkspaceOptions;
+  readonly #ignored: IgnoredAttribute[] = [];
 
   constructor(options: WorkspaceOptions) {
     this.#options = options;
@@ -124,7 +127,14 @@ export class Workspace {
 
   /** What Terraform is given for a topology. */
   configuration(topology: Topology | null, created: readonly string[] = []): TerraformJson {
-    return synth(this.#options.settings, topology, created);
+    return ignoringChanges(synth(this.#options.settings, topology, created), this.#ignored);
+  }
+
+  /** Leaves these attributes out of all later plans. Returns true if any of them was not ignored before. */
+  ignore(attributes: readonly IgnoredAttribute[]): boolean {
+    const added = attributes.filter((each) => !this.#ignored.some((known) => isDeepStrictEqual(known, each)));
+    this.#ignored.push(...added);
+    return added.length > 0;
   }
 
   /** Applies the plan that was made last. */
