@@ -68,7 +68,10 @@ function command(): Command | undefined {
   if (text === "") return undefined;
   const known = commands.find((each) => each === text);
   if (known === undefined) {
-    throw new InputError(`The input command is ${JSON.stringify(text)}`, `Set it to one of ${commands.join(", ")}`);
+    throw new InputError(
+      `Invalid value ${JSON.stringify(text)} for the input command`,
+      `Set it to one of ${commands.join(", ")}`,
+    );
   }
   return known;
 }
@@ -78,7 +81,7 @@ function pathInRepository(path: string): string {
   if (path.startsWith("/") || path.includes("\\") || segments.includes("..")) {
     throw new InputError(
       `The input files names ${JSON.stringify(path)}, which is not in the repository`,
-      "Write paths from the top of the repository, such as clusters/*.yaml",
+      "Use paths relative to the repository root, such as clusters/*.yaml",
     );
   }
   return segments.filter((segment) => segment !== "." && segment !== "").join("/") || ".";
@@ -97,12 +100,18 @@ function flag(name: string): boolean {
   try {
     return getBooleanInput(name);
   } catch {
-    throw new InputError(`The input ${name} is ${JSON.stringify(getInput(name))}`, "Set it to true or false");
+    throw new InputError(
+      `Invalid value ${JSON.stringify(getInput(name))} for the input ${name}`,
+      "Set it to true or false",
+    );
   }
 }
 
 function seconds(name: string): number {
   const text = getInput(name, { required: true });
   if (/^\d{1,6}$/.test(text)) return Number(text);
-  throw new InputError(`The input ${name} is ${JSON.stringify(text)}`, "Set it to a whole number of seconds");
+  throw new InputError(
+    `Invalid value ${JSON.stringify(text)} for the input ${name}`,
+    "Set it to a whole number of seconds",
+  );
 }

@@ -23,7 +23,7 @@ class BucketAccess extends ClusterAccess {
   override storage(spec: ClusterSpec): Storage {
     if (spec.terraform.backend.kind === "gcs") return super.storage(spec);
     throw new InputError(
-      `The state of ${spec.name} is on a local disk, which no other job has`,
+      `The state of ${spec.name} is on a local disk, which other jobs cannot read`,
       "Set spec.terraform.backend to a bucket: { kind: gcs, bucket: … }",
     );
   }

@@ -49,12 +49,12 @@ export function codeOf(error: unknown): string | undefined {
 export const leadsOut: Problem = {
   code: "Q063",
   message: "The symbolic link points out of the folder",
-  remedy: "Replace the link by the file itself, or name the file that it points to",
+  remedy: "Replace the link with the file itself, or name the file that it points to",
 };
 
 export const tooLarge: Problem = {
   code: "Q005",
-  message: "The file has more than 1 MiB",
+  message: "The file is larger than 1 MiB",
   remedy: "Shorten the values of charts, which may have 96 KiB together, and write one cluster into each file",
 };
 

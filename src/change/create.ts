@@ -94,7 +94,7 @@ export function createReplicas(situation: Situation, fleet: Fleet): Proposal | u
     },
     endpoint: {
       interruption: "none",
-      reason: fleet.serves ? "the new replicas get no traffic yet" : "nobody uses the cluster yet",
+      reason: fleet.serves ? "the new replicas get no traffic yet" : "the cluster has no clients yet",
     },
     gates: enrolled(current, fleet)
       .filter((name) => has(current, fleet, name) && !names.includes(name))

@@ -55,7 +55,7 @@ export function reviewDifference(plan: Plan, reviewed: Reviewed | undefined): st
 }
 
 const belowTheTitles =
-  "! The steps have the same titles. The difference is in their changes, the project, the place of the state or the provider's version.";
+  "! The steps have the same titles. The difference is in their changes, the project, the state's location or the provider version.";
 
 function isTail(plan: Plan, steps: readonly DetailedStep[], reviewed: Reviewed): boolean {
   const [first, ...rest] = steps;

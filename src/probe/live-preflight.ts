@@ -59,7 +59,7 @@ function alarms(reports: readonly StatusReport[], subjects: Subjects): Diagnosti
   return [
     refusal(
       "Q081",
-      `etcd raises an alarm: ${raised.join(", ")}`,
+      `etcd has an active alarm: ${raised.join(", ")}`,
       "NOSPACE: compact and defragment the database, then disarm the alarm; CORRUPT: replace that replica first",
     ).refused,
   ];
@@ -73,7 +73,7 @@ function leaderless({ members }: Topology, reports: readonly StatusReport[]): Di
     refusal(
       "Q082",
       `etcd has no leader, although ${members.length === 1 ? "its member reports" : `all ${members.length} members report`}`,
-      "Read `quorate status` and the serial consoles. Check that the replicas can reach each other on port 2380",
+      "Check `quorate status` and the serial consoles. Make sure that the replicas can reach each other on port 2380",
     ).refused,
   ];
 }

@@ -58,7 +58,7 @@ describe("what was reviewed is what may be applied (D4)", () => {
     const plan = planOf("b", "bcd");
     const elsewhere = { ...plan, stack: { ...plan.stack, googleProviderVersion: "6.49.0" } };
     expect(isReviewed({ ...elsewhere, digest: recordedSteps(elsewhere)[0]?.digest ?? "" }, reviewed)).toBe(false);
-    expect(reviewDifference(elsewhere, reviewed).at(-1)).toMatch(/^! .*the provider's version\.$/);
+    expect(reviewDifference(elsewhere, reviewed).at(-1)).toMatch(/^! .*the provider version\.$/);
   });
 });
 

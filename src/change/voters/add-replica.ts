@@ -22,7 +22,7 @@ export function addReplica(situation: Situation, fleet: Fleet): Proposal | undef
 
 /** Why clients do not notice that there is one more, or one less. */
 export function unnoticed(fleet: Fleet): string {
-  return fleet.serves ? `the new ${fleet.noun} gets no traffic yet` : "API servers keep the etcd nodes that they know";
+  return fleet.serves ? `the new ${fleet.noun} gets no traffic yet` : "API servers keep their current etcd endpoints";
 }
 
 /** The topology with these instances more, and what they need to be there. */

@@ -120,8 +120,8 @@ const unaskable = new RunError(
 /** Scripts must not go on as if the cluster were as its file asks for. */
 const onlySetBack = new RunError(
   "refused",
-  "Only what was changed outside Quorate was set back. All other changes were refused",
-  "Plan again: the reason may be gone now",
+  "Only changes made outside Quorate were reverted. All other changes were refused",
+  "Plan again: the refusal may no longer apply",
 );
 
 /** What the lock says that a run does. */

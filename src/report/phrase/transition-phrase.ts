@@ -44,7 +44,7 @@ function shapePhrase(fleet: Fleet, from: Topology, to: Topology): string[] {
   const exchanged = () => {
     const [[old], [replica]] = [lost, gained];
     if (old === undefined || replica === undefined) return [];
-    if (lost.length > 1) return [`exchange ${fleet.noun}s (${signed})`];
+    if (lost.length > 1) return [`replace ${fleet.noun}s (${signed})`];
     return [`replace ${old.name} by ${replica.name}${old.zone === replica.zone ? "" : ` in ${replica.zone}`}`];
   };
   return [
@@ -81,7 +81,9 @@ function restartPhrases(to: Topology, steps: readonly DetailedStep[]): string[] 
       if (was?.running !== true || is === undefined) return { name: subject, noun, how: ["start", ""] as const };
       const keepsMachineType = was.machineType === is.machineType;
       const news =
-        was.apiServer === is.apiServer ? ["tell", " of the etcd nodes"] : ["give", " other API server options"];
+        was.apiServer === is.apiServer
+          ? ["update", " with new etcd endpoints"]
+          : ["update", " with new API server options"];
       const how = keepsMachineType ? news : (["restart", ` as ${is.machineType}`] as const);
       return { name: subject, noun, how };
     });

@@ -42,7 +42,7 @@ export function revertedDrift(steps: readonly DetailedStep[]): readonly Stake[] 
   const reverting = steps.find((step) => traits(step).reverts);
   return reverting === undefined
     ? []
-    : [{ kind: "drift", text: `Sets back what was changed outside Quorate (step ${reverting.id})` }];
+    : [{ kind: "drift", text: `Reverts changes made outside Quorate (step ${reverting.id})` }];
 }
 
 /** Replicas that stay and can be deleted by mistake afterwards. */
@@ -52,5 +52,5 @@ export function liftedProtection(from: Topology, to: Topology): readonly Stake[]
   const lifted = allInstances(to).filter(({ name }) => isProtected(from, name) && !isProtected(to, name));
   if (lifted.length === 0) return [];
   const whose = lifted.length === allInstances(to).length ? "" : ` of ${lifted.map(({ name }) => name).join(", ")}`;
-  return [{ kind: "protection", text: `Lifts the deletion protection${whose}` }];
+  return [{ kind: "protection", text: `Turns off deletion protection${whose}` }];
 }

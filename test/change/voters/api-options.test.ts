@@ -129,7 +129,7 @@ test.each<[object, object, string[]]>([
   const from = having(atRest("b c d"), was);
   const plan = detailPlan(planChange(from, having(from, is)), from, settings, "spec", []);
   expect(planRisks(plan).map(({ text }) => text)).toEqual([...texts, expect.stringMatching(/^Restarts/)]);
-  expect(headlineOf(plan)).toMatch(/^give 3 replicas other API server options/);
+  expect(headlineOf(plan)).toMatch(/^update 3 replicas with new API server options/);
 });
 
 test("C13: the only replica restarts with an outage that is said; when it is down, without one, and is waited for", () => {

@@ -137,15 +137,12 @@ const cases = {
     () => propose({ spec: three, observed: earlier(desiredControlPlane(three)), basis: "state" }),
     "caution: Step 1 blocks traffic to the replicas that only the network's default firewall rules allow",
   ],
-  protection: [() => change(three, { ...three, deletionProtection: false }), "caution: Lifts the deletion protection"],
+  protection: [() => change(three, { ...three, deletionProtection: false }), "caution: Turns off deletion protection"],
   restart: [
     () => change(three, specOf("b! c! d!")),
     "caution: Restarts prod-b, prod-c, prod-d, one after another; meanwhile, no other may fail",
   ],
-  drift: [
-    () => change(three, three, { drift: [drift] }),
-    "caution: Sets back what was changed outside Quorate (step 1)",
-  ],
+  drift: [() => change(three, three, { drift: [drift] }), "caution: Reverts changes made outside Quorate (step 1)"],
   data: [
     () => change(three, specOf("b c e")),
     "caution: Deletes the data disk of prod-d: the other members keep the same data",
