@@ -5,6 +5,6 @@ import { biomeRules } from "./layers/biome-rules.ts";
 import { importTable } from "./layers/import-table.ts";
 
 writeFiles("layers", {
-  "biome.layers.json": biomeRules,
+  "scripts/layers/biome.layers.json": biomeRules,
   "docs/architecture.md": (page) => between(page, "layers", importTable()),
 });

@@ -36,7 +36,6 @@ let refused: ReadonlySet<string>;
 beforeAll(() => {
   const config = JSON.parse(readFileSync("biome.json", "utf8"));
   writeFileSync(join(root, "biome.json"), JSON.stringify({ ...config, vcs: { enabled: false } }));
-  cpSync("biome.layers.json", join(root, "biome.layers.json"));
   cpSync("scripts/layers", join(root, "scripts/layers"), { recursive: true });
   for (const { path, granted, refused } of plantedFiles()) {
     plant(path, [
@@ -64,7 +63,7 @@ test("the linter grants each import that the table grants, at each depth and in 
 });
 
 test("each folder of src has a row, each file directly in src too, and no row is without its folder or file", () => {
-  const entries = readdirSync("src");
+  const entries = readdirSync("src").filter((name) => name !== "tsconfig.json");
   const rows = [...Object.keys(folders), ...Object.keys(files).filter((path) => !path.includes("/"))];
   expect(entries.sort()).toEqual(rows.sort());
   expect(Object.keys(files).filter((path) => !existsSync(join("src", path)))).toEqual([]);
