@@ -1,7 +1,7 @@
 import type { Answers, Policy } from "../answers.ts";
 import { type Constraint, constraints } from "../constraints.ts";
 import { type Finding, missing, ok, unknown } from "../finding.ts";
-import { resetPolicy } from "../gcloud.ts";
+import { enableApis, resetPolicy } from "../gcloud.ts";
 import type { Subject } from "../subject.ts";
 
 const about = "organization policies";
@@ -20,7 +20,10 @@ export function organization({ spec }: Subject, { policies }: Answers): readonly
     findings.push(
       allowed === undefined
         ? unsure(name, constraint)
-        : missing("organization policy", sentence(name, constraint), [resetPolicy(spec.project, name)]),
+        : missing("organization policy", sentence(name, constraint), [
+            enableApis(spec.project, ["orgpolicy.googleapis.com"]),
+            resetPolicy(spec.project, name),
+          ]),
     );
   }
   return findings.length > 0 ? findings : [ok(about, "none is in the way")];
@@ -28,7 +31,7 @@ export function organization({ spec }: Subject, { policies }: Answers): readonly
 
 function sentence(name: string, { stops, instead }: Constraint): string {
   const otherwise = instead === undefined ? "" : `, or ${instead}`;
-  return `${name} is in force, so ${stops}. Ask an organization administrator to run this command${otherwise}`;
+  return `${name} is in force, so ${stops}. Ask an organization administrator to run these commands${otherwise}`;
 }
 
 /** The policy allows groups of values, such as all locations of a continent, and only Google knows what is in them. */
