@@ -12,6 +12,9 @@ const source = {
   sum: "h1:SEvUKgkILohoCfkG2eFXmyOHRBZEDOwR5YVky6CIw48=",
 };
 
+/** The APIs whose current version is not v1. */
+const versions: Readonly<Record<string, string>> = { orgpolicy: "v2" };
+
 /** The release of the module, for people. */
 export const documentsSource = `${source.path} ${source.version}`;
 
@@ -19,7 +22,7 @@ export const documentsSource = `${source.path} ${source.version}`;
 export type Document = Readonly<Record<string, unknown>>;
 
 /**
- * The discovery documents of version 1 of some APIs, by the APIs' names. Go keeps the module in its cache, and compares it
+ * The discovery documents of some APIs, by the APIs' names. Go keeps the module in its cache, and compares it
  * with Go's checksum database; we compare it with the sum above. Throws BuildError where there is no Go.
  */
 export async function readDocuments<Name extends string>(names: readonly Name[]): Promise<Record<Name, Document>> {
@@ -34,7 +37,7 @@ export async function readDocuments<Name extends string>(names: readonly Name[])
   if (directory === undefined || sum !== source.sum)
     throw new Error(`${documentsSource} has the sum ${sum}, and not ${source.sum}`);
   const read = names.map(async (name) => {
-    const text = await readFile(join(directory, name, "v1", `${name}-api.json`), "utf8");
+    const text = await readFile(join(directory, name, versions[name] ?? "v1", `${name}-api.json`), "utf8");
     return [name, JSON.parse(text)] as const;
   });
   return Object.fromEntries(await Promise.all(read)) as Record<Name, Document>;

@@ -1,5 +1,6 @@
 import type { Cloud } from "./cloud.ts";
 import { CloudError } from "./cloud-error.ts";
+import { answerBatch } from "./compute/batch.ts";
 import { changesSomething, dispatch } from "./dispatch.ts";
 import { faultError, faultReply } from "./faults/failure.ts";
 import type { Fault } from "./faults/fault.ts";
@@ -14,6 +15,8 @@ import type { Reply, Request } from "./request.ts";
  */
 export function answer(cloud: Cloud, request: Request, account?: Account): Reply {
   const { method, query } = request;
+  if (method === "POST" && request.path === "/batch/compute/v1")
+    return answerBatch(request, (call) => answer(cloud, call, account));
   const search = new URLSearchParams(redact(query) as Record<string, string>).toString();
   const path = search === "" ? request.path : `${request.path}?${search}`;
   const fault = strike(cloud.store, { method, path });

@@ -98,6 +98,11 @@ export class Cloud {
     return factsOf(this.store, this.#driver.clusters());
   }
 
+  /** True if the instance passes the health check of the forwarding rule. Takes the IDs of both. */
+  isHealthy(balancer: string, instance: string): boolean {
+    return this.#driver.isHealthy(balancer, instance);
+  }
+
   /** Ends the processes of the instances of that name. Answers how many there are. */
   kill(name: string): number {
     const named = machinesOf(this.store).filter((machine) => machine.name === name);

@@ -1,6 +1,7 @@
 import type { Cloud } from "./cloud.ts";
 import { CloudError, notImplemented } from "./cloud-error.ts";
-import { listZones, readCompute } from "./compute/compute-read.ts";
+import { backendHealth } from "./compute/balancing/backend-health.ts";
+import { aggregatedList, listZones, readCompute } from "./compute/compute-read.ts";
 import { parseComputePath } from "./compute/compute-request.ts";
 import type { ComputeCall } from "./compute/operation.ts";
 import { findOperation, operationView } from "./compute/operations.ts";
@@ -9,11 +10,13 @@ import { requireDocumented, requireTrue } from "./discovery/as-documented.ts";
 import { findMethod } from "./discovery/find-method.ts";
 import { givenBy, takenBy } from "./discovery/keep-fields.ts";
 import { type Account, computeCall, requireRights } from "./identity/account-rights.ts";
+import { answerCustomRoles } from "./identity/custom-roles.ts";
 import { answerIdentity } from "./identity/identity-api.ts";
 import { answerIdentityPools } from "./identity/identity-pools.ts";
 import { answerResourcePolicy } from "./identity/resource-policies.ts";
 import { callerOf, heldPermissions, requirePermissions } from "./permissions/identities.ts";
 import { subjectOf } from "./permissions/subject.ts";
+import { answerOrgPolicy } from "./project/org-policy-api.ts";
 import { answerProject } from "./project/project-api.ts";
 import { requireService } from "./project/services.ts";
 import { ok, type Reply, type Request } from "./request.ts";
@@ -47,7 +50,7 @@ export function dispatch(cloud: Cloud, request: Request, circumstances: Circumst
     return answerApi(cloud, request, undefined, circumstances);
   }
   requireService(cloud.store, path);
-  const sent = found.id.startsWith("storage.") ? undefined : jsonBody(request);
+  const sent = found.id.startsWith("storage.objects.") ? undefined : jsonBody(request);
   requireDocumented(found, { query, body: sent });
   const body = takenBy(found, sent);
   if (account !== undefined) requireRights(cloud.store, account, computeCall(cloud.store, found.id, path, body));
@@ -69,7 +72,12 @@ function answerApi(cloud: Cloud, request: Request, body: unknown, circumstances:
   const { store } = cloud;
   const now = cloud.clock.now();
   const call = { method, path, query, body };
-  const apart = answerProject(store, call) ?? answerIdentityPools(store, call) ?? answerResourcePolicy(store, call);
+  const apart =
+    answerProject(store, call) ??
+    answerOrgPolicy(store, call) ??
+    answerCustomRoles(store, call) ??
+    answerIdentityPools(store, call) ??
+    answerResourcePolicy(store, call);
   if (apart !== undefined) return apart;
   if (path.startsWith("/compute/")) return answerCompute(cloud, call, now, circumstances);
   const reply = answerStorage(store, request, now) ?? answerSecrets(store, call, now) ?? answerIdentity(store, call);
@@ -81,7 +89,15 @@ function answerCompute(cloud: Cloud, call: ComputeCall, now: number, { fails, ha
   const { method, path, query } = call;
   const [, project] = /^\/compute\/v1\/projects\/([^/]+)\/zones$/.exec(path) ?? [];
   if (project !== undefined) return ok(listZones(cloud.store, project, query["filter"]));
+  const [, owner, listed] = /^\/compute\/v1\/projects\/([^/]+)\/aggregated\/([^/]+)$/.exec(path) ?? [];
+  if (owner !== undefined && listed !== undefined) return ok(aggregatedList(cloud.store, owner, listed, query));
   const { place, collectionName, name, verb } = parseComputePath(method, path);
+  if (verb === "getHealth" && name !== undefined)
+    return ok(
+      backendHealth(cloud.store, keyOf(place, collectionName, name), call.body, (...backend) =>
+        cloud.isHealthy(...backend),
+      ),
+    );
   if (collectionName === "operations" && name !== undefined && (method === "GET" || verb === "wait"))
     return ok(operationView(findOperation(cloud.store, keyOf(place, collectionName, name)), now));
   if (!changesSomething(call)) return ok(readCompute(cloud.store, method, path, query));
@@ -110,7 +126,7 @@ export function changesSomething({ method, path }: Pick<Request, "method" | "pat
   return (
     method !== "GET" &&
     method !== "HEAD" &&
-    !/(?:\/list(?:Managed)?Instances|:getIamPolicy|:testIamPermissions|:getEffectiveOrgPolicy|\/operations\/[^/]+\/wait)$/.test(
+    !/(?:\/list(?:Managed)?Instances|\/getHealth|:getIamPolicy|:queryTestablePermissions|:testIamPermissions|:getEffectiveOrgPolicy|\/operations\/[^/]+\/wait)$/.test(
       path,
     )
   );

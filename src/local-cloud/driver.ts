@@ -85,6 +85,8 @@ export interface Driver {
   changed(): void;
   /** Ends the instance's processes; the instance itself goes on. */
   kill(machine: Machine): void;
+  /** True if the instance passes the health check of the forwarding rule. Takes the IDs of both. */
+  isHealthy(balancer: string, instance: string): boolean;
   /** What is known about etcd in each cluster, right now. */
   clusters(): readonly ClusterFact[];
   /** What `DriverFactory` gets as `saved` after a restart of the local cloud: plain data. */

@@ -1,7 +1,7 @@
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from "node:http";
 import type { Socket } from "node:net";
 import { CloudError } from "./cloud-error.ts";
-import type { Reply, Request } from "./request.ts";
+import { queryOf, type Reply, type Request } from "./request.ts";
 
 const keepAliveMs = 610_000;
 const largestBody = 64 * 1024 * 1024;
@@ -62,7 +62,7 @@ async function read(incoming: IncomingMessage): Promise<Request> {
   return {
     method: incoming.method ?? "GET",
     path: url.pathname,
-    query: Object.fromEntries([...url.searchParams.keys()].map((name) => [name, url.searchParams.getAll(name).join()])),
+    query: queryOf(url),
     headers: Object.fromEntries(headers) as Request["headers"],
     content: Buffer.concat(chunks),
   };

@@ -20,6 +20,11 @@ export interface Reply {
   readonly lost?: { readonly closeAfterMs: number | null };
 }
 
+/** Returns a URL's query in the form of `Request.query`. */
+export function queryOf({ searchParams }: URL): Request["query"] {
+  return Object.fromEntries([...searchParams.keys()].map((name) => [name, searchParams.getAll(name).join()]));
+}
+
 /** 200 with JSON. */
 export function ok(body: Readonly<Record<string, unknown>>, resource?: string): Reply {
   return resource === undefined ? { status: 200, body } : { status: 200, body, resource };

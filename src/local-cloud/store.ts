@@ -17,6 +17,7 @@ import type { AccessToken, IdentityProvider } from "./identity/identity-provider
 import type { Policy } from "./identity/policy.ts";
 import type { ServiceAccount } from "./identity/service-account.ts";
 import type { OrganizationPolicy } from "./project/organization-policy.ts";
+import type { Project } from "./project/project.ts";
 import type { Secret, SecretVersion } from "./secrets/secret.ts";
 import type { Bucket } from "./storage/bucket.ts";
 import type { StoredObject } from "./storage/stored-object.ts";
@@ -41,6 +42,8 @@ export class Store extends Tables {
   readonly operations = this.table<Operation>();
   readonly objects = this.table<StoredObject>();
   readonly buckets = this.table<Bucket>();
+  /** By ID. */
+  readonly projects = this.table<Project>();
   /** APIs that were switched on, by project. */
   readonly services = this.table<readonly string[]>();
   /** By project and constraint. */

@@ -1,6 +1,6 @@
 import { CloudError, invalid } from "../cloud-error.ts";
 import type { Reply } from "../request.ts";
-import type { Schema } from "./apis.ts";
+import type { Api, Schema } from "./apis.ts";
 import type { FoundMethod } from "./find-method.ts";
 import { type Flaw, flawOf } from "./flaw.ts";
 import { withoutProviderQuirks } from "./provider-quirks.ts";
@@ -15,7 +15,7 @@ interface Said {
 /** Refuses what Google's discovery document of the method does not know, as Google does. Throws CloudError: 400. */
 export function requireDocumented(found: FoundMethod, { query, body }: Said): void {
   const { api, method } = found;
-  const parameters = { ...api.parameters, ...method.query };
+  const parameters: Api["parameters"] = { ...api.parameters, ...formerParameters(found), ...method.query };
   for (const [name, value] of Object.entries(query)) {
     const schema = Object.hasOwn(parameters, name) ? parameters[name] : undefined;
     if (schema === undefined) throw unknownName(name, "Cannot bind query parameter.");
@@ -41,6 +41,11 @@ export function requireTrue({ id, api, method }: FoundMethod, reply: Reply): voi
       ? `has no field '${flaw.field}' at '${flaw.at}'`
       : `has ${flaw.wanted} at '${flaw.at}', and not ${JSON.stringify(flaw.value)}`;
   throw new CloudError(501, "notImplemented", `The local cloud is wrong about ${id}: Google's answer ${what}.`);
+}
+
+/** Returns the parameters that the document no longer lists, but that released versions of gcloud send. */
+function formerParameters({ id }: FoundMethod): Api["parameters"] {
+  return id.endsWith(".aggregatedList") ? { returnPartialSuccess: { type: "boolean" } } : {};
 }
 
 function refuse(flaw: Flaw | undefined): void {

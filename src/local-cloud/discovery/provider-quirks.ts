@@ -1,8 +1,9 @@
 /**
- * Empty values that released google providers send by themselves, by field. Google's discovery documents forbid them or
- * would have them stored, but these providers work against Google, so Google must ignore them.
+ * Empty values that released google providers and gcloud send by themselves, by field. Google's discovery documents forbid them
+ * or would have them stored, but these clients work against Google, so Google must ignore them.
  */
 const ignored: ReadonlyMap<string, unknown> = new Map<string, unknown>([
+  ["enableMeshCaCompatibility", false],
   ["initialNatIps", []],
   ["nodeAffinities", [null]],
   ["replacementMethod", ""],

@@ -1,6 +1,6 @@
 import { createHash, createPublicKey, randomBytes, verify } from "node:crypto";
 import * as z from "zod";
-import { CloudError } from "../cloud-error.ts";
+import { CloudError, notImplemented } from "../cloud-error.ts";
 import { ok, type Reply, type Request } from "../request.ts";
 import type { Store } from "../store.ts";
 import type { Account } from "./account-rights.ts";
@@ -50,6 +50,8 @@ function exchange(store: Store, request: Request, now: number): Reply {
   const [, pool = "", id = ""] = /^\/\/iam\.googleapis\.com\/(.+)\/providers\/(.+)$/.exec(data.audience) ?? [];
   const provider = store.identityPools.get(pool)?.[id];
   if (provider === undefined) return { status: 400, body: { error: "invalid_target" } };
+  // Ignoring the condition would admit tokens that Google refuses.
+  if (provider.attributeCondition) throw notImplemented("POST", `${request.path} (attributeCondition)`);
   const subject = subjectOf(data.subjectToken, provider, now);
   if (subject === undefined) return { status: 400, body: { error: "invalid_grant" } };
   return ok({

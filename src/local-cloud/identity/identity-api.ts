@@ -1,8 +1,8 @@
 import { notImplemented } from "../cloud-error.ts";
+import { projectView } from "../project/projects.ts";
 import { ok, type Reply } from "../request.ts";
 import type { Store } from "../store.ts";
 import { getPolicy, setPolicy } from "./policies.ts";
-import { projectNumber } from "./project-number.ts";
 import {
   createServiceAccount,
   deleteServiceAccount,
@@ -22,13 +22,11 @@ export function answerIdentity(store: Store, call: IdentityCall): Reply | undefi
   return store.transact(() => answerProject(store, call) ?? answerServiceAccounts(store, call));
 }
 
-/** Every project exists. */
 function answerProject(store: Store, { method, path, body }: IdentityCall): Reply | undefined {
   const [, project, verb] = /^\/v1\/projects\/([^/:]+)(?::([A-Za-z]+))?$/.exec(path) ?? [];
   if (project === undefined) return undefined;
   const resource = `projects/${project}`;
-  if (verb === undefined && method === "GET")
-    return ok({ projectId: project, projectNumber, name: project, lifecycleState: "ACTIVE" });
+  if (verb === undefined && method === "GET") return ok(projectView(project));
   if (verb === "getIamPolicy" && method === "POST") return ok(getPolicy(store, resource));
   if (verb === "setIamPolicy" && method === "POST") return ok(setPolicy(store, resource, body), resource);
   throw notImplemented(method, path);

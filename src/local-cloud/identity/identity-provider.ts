@@ -1,12 +1,13 @@
 import * as z from "zod";
 
 export const providerBody = z.object({
-  attributeMapping: z.strictObject({
+  attributeMapping: z.looseObject({
     "google.subject": z.literal("assertion.sub", "The local cloud knows no other mapping."),
   }),
+  attributeCondition: z.string().optional(),
   oidc: z.object({
     issuerUri: z.string().startsWith("https://"),
-    allowedAudiences: z.array(z.string()).min(1),
+    allowedAudiences: z.array(z.string()).default([]),
     /** The local cloud asks no issuer for its keys. */
     jwksJson: z.string().default('{"keys":[]}'),
   }),

@@ -4,7 +4,7 @@ import { addressMover } from "../../topology/names.ts";
 import { CloudError } from "../cloud-error.ts";
 import { parseBody } from "../compute/resource.ts";
 import type { Store } from "../store.ts";
-import { binding, type Policy } from "./policy.ts";
+import { binding } from "./policy.ts";
 
 const setPolicyBody = z.looseObject({
   policy: z.looseObject({
@@ -23,9 +23,7 @@ export function getPolicy(store: Store, resource: string): Readonly<Record<strin
 /** Puts a policy in the place of the one whose etag it names; 409 when that has changed, 400 for unknown members. */
 export function setPolicy(store: Store, resource: string, body: unknown): Readonly<Record<string, unknown>> {
   const { policy } = parseBody(setPolicyBody, body, "request");
-  const current = getPolicy(store, resource)["etag"];
-  if (policy.etag !== undefined && policy.etag !== "" && policy.etag !== current)
-    throw new CloudError(409, "aborted", "There were concurrent policy changes. Please retry.", "ABORTED");
+  requireEtag(policy.etag, store.policies.get(resource)?.bindings ?? []);
   for (const { role, members } of policy.bindings) {
     requireRole(store, role);
     for (const member of members) requireMember(store, member);
@@ -62,6 +60,13 @@ function requireMember(store: Store, member: string): void {
     throw new CloudError(400, "badRequest", `Service account ${email} does not exist.`);
 }
 
-function etagOf(bindings: Policy["bindings"]): string {
-  return createHash("sha256").update(JSON.stringify(bindings)).digest("base64").slice(0, 12);
+/** Returns the etag of a policy's bindings or of a role's permissions. */
+export function etagOf(content: readonly unknown[]): string {
+  return createHash("sha256").update(JSON.stringify(content)).digest("base64").slice(0, 12);
+}
+
+/** Throws CloudError 409 if an etag was sent and is outdated. gcloud sends it back in the URL-safe alphabet of base64. */
+export function requireEtag(sent: string | undefined, content: readonly unknown[]): void {
+  if (sent && Buffer.from(sent, "base64").toString("base64") !== etagOf(content))
+    throw new CloudError(409, "aborted", "There were concurrent policy changes. Please retry.", "ABORTED");
 }

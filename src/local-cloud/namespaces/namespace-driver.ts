@@ -131,6 +131,10 @@ class NamespaceDriver implements Driver {
     this.#ended(machine, undefined, "killed");
   }
 
+  isHealthy(balancer: string, instance: string): boolean {
+    return this.#network.isHealthy(balancer, instance);
+  }
+
   clusters(): readonly ClusterFact[] {
     return this.#clusters.map(({ leader: _leader, votingSince: _since, ...fact }) => fact);
   }

@@ -8,11 +8,13 @@ import type { MethodId } from "./methods.ts";
 export function denied(id: MethodId, permission: string, path: string): CloudError {
   const target = /projects\/[^:?]*/.exec(path)?.[0] ?? path;
   const message = {
+    cloudbilling: "The caller does not have permission",
     cloudresourcemanager: id.endsWith("setIamPolicy")
       ? "Policy update access denied."
       : "The caller does not have permission",
     compute: `Required '${permission}' permission for '${target}'`,
     iam: `Permission '${permission}' denied on resource (or it may not exist).`,
+    orgpolicy: `Permission '${permission}' denied on resource '${target}' (or it may not exist).`,
     secretmanager: `Permission '${permission}' denied for resource '${target}' (or it may not exist).`,
     serviceusage: "The caller does not have permission",
     storage: `The caller does not have ${permission} access to the Google Cloud Storage object. Permission '${permission}' denied on resource (or it may not exist).`,

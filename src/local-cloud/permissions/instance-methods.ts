@@ -7,6 +7,7 @@ export const instanceMethods = {
     "compute.subnetworks.useExternalIp",
     ["compute.addresses.use", "natIP"],
   ],
+  "compute.instances.aggregatedList": ["compute.instances.list"],
   "compute.instances.attachDisk": ["compute.instances.attachDisk", "compute.disks.use", "iam.serviceAccounts.actAs"],
   "compute.instances.delete": ["compute.instances.delete"],
   "compute.instances.deleteAccessConfig": ["compute.instances.deleteAccessConfig"],

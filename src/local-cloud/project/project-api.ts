@@ -1,11 +1,12 @@
 import * as z from "zod";
-import { addressMover } from "../../topology/names.ts";
-import { alreadyExists, notFound } from "../cloud-error.ts";
+import { notFound } from "../cloud-error.ts";
+import type { Json } from "../compute/collection.ts";
 import { projectQuotas } from "../compute/quotas.ts";
 import { link, parseBody } from "../compute/resource.ts";
 import { ok, type Reply } from "../request.ts";
 import type { Store } from "../store.ts";
 import { effectivePolicy, setOrganizationPolicy } from "./organization-policies.ts";
+import { createProject, creationView, linkBillingAccount } from "./projects.ts";
 import { enabledServices, enableServices } from "./services.ts";
 
 /** A call, with its JSON body parsed. */
@@ -15,13 +16,10 @@ export interface ProjectCall {
   readonly body: unknown;
 }
 
-const roleBody = z.object({
-  roleId: z.string().regex(/^[\w.]{3,64}$/),
-  role: z.looseObject({ includedPermissions: z.array(z.string()) }),
-});
 const servicesBody = z.looseObject({ serviceIds: z.array(z.string()).min(1).max(20) });
+const enabling = { name: "operations/acat.p2-100000000001", done: true, response: {} };
 
-/** Answers what concerns a project as a whole: its APIs, quotas, rights and policies. Undefined for other paths. */
+/** Answers what concerns a project as a whole: its creation, billing, APIs, quotas and policies. Undefined for other paths. */
 export function answerProject(store: Store, { method, path, body }: ProjectCall): Reply | undefined {
   const [, quotas] = /^\/compute\/v1\/projects\/([^/]+)$/.exec(path) ?? [];
   if (quotas !== undefined && method === "GET")
@@ -32,8 +30,16 @@ export function answerProject(store: Store, { method, path, body }: ProjectCall)
       selfLink: link(`projects/${quotas}`),
       quotas: projectQuotas(store, quotas),
     });
+  if (path === "/v1/projects") {
+    const created = createProject(store, body);
+    return ok(creationView(created), `projects/${created}`);
+  }
+  const [, operation] = /^\/v1\/(operations\/.+)$/.exec(path) ?? [];
+  if (operation !== undefined) return ok(findOperation(store, operation));
   const [, project = "", what = ""] = /^\/v1\/projects\/([^/:]+)([/:].+)$/.exec(path) ?? [];
-  switch (`${method} ${what.replace(/^\/roles\/.*/, "/roles")}`) {
+  const [, service] = /^\/services\/(.+):enable$/.exec(what) ?? [];
+  if (service !== undefined) return enable(store, project, [service]);
+  switch (`${method} ${what}`) {
     case "GET /services": {
       const services = enabledServices(store, project).map((name) => ({
         name: `projects/100000000001/services/${name}`,
@@ -44,27 +50,27 @@ export function answerProject(store: Store, { method, path, body }: ProjectCall)
       return ok({ services });
     }
     case "POST /services:batchEnable":
-      enableServices(store, project, parseBody(servicesBody, body, "request").serviceIds);
-      return ok({ name: "operations/acat.p2-100000000001", done: true, response: {} }, `projects/${project}/services`);
+      return enable(store, project, parseBody(servicesBody, body, "request").serviceIds);
     case "POST :getEffectiveOrgPolicy":
       return ok({ ...effectivePolicy(store, project, body) });
     case "POST :setOrgPolicy":
       return ok({ ...setOrganizationPolicy(store, project, body) }, `projects/${project}`);
-    case "GET /roles": {
-      const name = `projects/${project}${what}`;
-      const includedPermissions = store.roles.get(name);
-      if (includedPermissions !== undefined) return ok({ name, includedPermissions });
-      if (store.newProjects || !name.endsWith(`/${addressMover.id}`)) throw notFound(name);
-      return ok({ name, includedPermissions: [...addressMover.permissions] });
-    }
-    case "POST /roles": {
-      const { roleId, role } = parseBody(roleBody, body, "request");
-      const name = `projects/${project}/roles/${roleId}`;
-      if (store.roles.get(name) !== undefined) throw alreadyExists(name);
-      store.roles.set(name, role.includedPermissions);
-      return ok({ ...role, name }, name);
-    }
+    case "PUT /billingInfo":
+      return ok(linkBillingAccount(store, project, body), `projects/${project}/billingInfo`);
     default:
       return undefined;
   }
+}
+
+function enable(store: Store, project: string, services: readonly string[]): Reply {
+  enableServices(store, project, services);
+  return ok(enabling, `projects/${project}/services`);
+}
+
+/** Resource Manager and Service Usage have their operations at the same path. */
+function findOperation(store: Store, name: string): Json {
+  if (name === enabling.name) return enabling;
+  const project = name.replace("operations/cp.", "");
+  if (store.projects.get(project) === undefined) throw notFound(name);
+  return creationView(project);
 }

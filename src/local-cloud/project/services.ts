@@ -1,9 +1,12 @@
 import { CloudError } from "../cloud-error.ts";
+import { projectNumber } from "../identity/project-number.ts";
 import type { Store } from "../store.ts";
 
 /** What the local cloud answers, and what is on in every project. */
 const initial = ["cloudapis", "logging", "monitoring", "servicemanagement", "serviceusage", "storage", "storage-api"];
 const others = ["cloudresourcemanager", "compute", "iam", "iamcredentials", "secretmanager", "sts"];
+/** APIs that cannot be enabled without a billing account. */
+const billed = ["compute.googleapis.com", "secretmanager.googleapis.com"];
 
 /** The API that a path belongs to, and its title; Cloud Storage's paths name no project. */
 const owners: readonly (readonly [path: RegExp, api: string, title: string])[] = [
@@ -12,6 +15,7 @@ const owners: readonly (readonly [path: RegExp, api: string, title: string])[] =
   [/^\/v1\/projects\/([^/]+)\/secrets\b/, "secretmanager", "Secret Manager API"],
   [/^\/v1\/projects\/([^/]+)\/(?:serviceAccounts|roles)\b/, "iam", "Identity and Access Management (IAM) API"],
   [/^\/v1\/projects\/([^/:]+)(?::[A-Za-z]+)?$/, "cloudresourcemanager", "Cloud Resource Manager API"],
+  [/^\/v2\/projects\/([^/]+)\/policies\b/, "orgpolicy", "Organization Policy API"],
 ];
 
 /** Names of the APIs that are on in a project, such as `compute.googleapis.com`. */
@@ -21,13 +25,27 @@ export function enabledServices(store: Store, project: string): readonly string[
   return [...new Set([...names.map((name) => `${name}.googleapis.com`), ...enabled])].sort();
 }
 
-/** Switches APIs on; 404 for one that Google does not have. */
+/** Switches APIs on; 403 for one that Google does not have, 400 if billing is missing. */
 export function enableServices(store: Store, project: string, names: readonly string[]): void {
   const known = [...initial, ...others, "cloudquotas", "orgpolicy"].map((name) => `${name}.googleapis.com`);
   const strange = names.find((name) => !known.includes(name));
   if (strange !== undefined)
     throw new CloudError(403, "forbidden", `Not found or permission denied for service(s): ${strange}.`);
+  const paid = names.filter((name) => billed.includes(name));
+  if (paid.length > 0 && store.projects.get(project)?.billingAccount === null) {
+    const message = `Billing account for project '${projectNumber}' is not found. Billing must be enabled for activation of service(s) '${paid}' to proceed.`;
+    throw new CloudError(400, "failedPrecondition", message, "FAILED_PRECONDITION");
+  }
+  const compute = "compute.googleapis.com";
+  if (names.includes(compute) && !enabledServices(store, project).includes(compute)) setUpCompute(store, project);
   store.services.set(project, [...(store.services.get(project) ?? []), ...names]);
+}
+
+/** Gives Compute Engine's default service account the role Editor, as Google does when the API is first enabled. */
+function setUpCompute(store: Store, project: string): void {
+  const { bindings = [] } = store.policies.get(`projects/${project}`) ?? {};
+  const members = [`serviceAccount:${projectNumber}-compute@developer.gserviceaccount.com`];
+  store.policies.set(`projects/${project}`, { bindings: [...bindings, { role: "roles/editor", members }] });
 }
 
 /** Refuses a call of an API that is off in its project, in Google's words. */

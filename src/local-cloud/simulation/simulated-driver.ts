@@ -65,6 +65,7 @@ export function simulatedDriver(given: Partial<SimulationTimes> = {}): DriverFac
       },
       membershipChanged: (machine) => balance(world, machine),
       changed: () => {},
+      isHealthy: (_balancer, instance) => world.machines().some((each) => each.id === instance && world.serves(each)),
       kill: (machine) => {
         world.enter(machine, "killed");
         if (world.replicas.has(machine.id)) world.record(machine, "killed");

@@ -1,4 +1,5 @@
 import { CloudError, notImplemented } from "../cloud-error.ts";
+import { getPolicy, setPolicy } from "../identity/policies.ts";
 import { ok, type Reply, type Request } from "../request.ts";
 import type { Store } from "../store.ts";
 import { bucketView, createBucket, findBucket, updateBucket } from "./buckets.ts";
@@ -23,6 +24,7 @@ export function answerStorage(store: Store, request: Request, now: number): Repl
   if (bucket !== undefined) {
     const found = findBucket(store, decode(bucket));
     if (rest === undefined) return method === "GET" ? ok(bucketView(found)) : answerBucket(store, request, found.name);
+    if (rest === "iam") return answerPolicy(store, request, found.name);
     if (rest === "o" && method === "GET") return answerList(store, decode(bucket), query);
     const [, name] = /^o\/([^/]+)$/.exec(rest ?? "") ?? [];
     if (name !== undefined) return answerObject(store, request, decode(bucket), decode(name));
@@ -49,6 +51,13 @@ function answerBucket(store: Store, { method, path, content }: Request, name?: s
   }
   if (method !== "PATCH") throw notImplemented(method, path);
   return ok(bucketView(store.transact(() => updateBucket(store, name, body))), name);
+}
+
+function answerPolicy(store: Store, { method, content }: Request, bucket: string): Reply {
+  const resourceId = `projects/_/buckets/${bucket}`;
+  const view = { kind: "storage#policy", resourceId };
+  if (method === "GET") return ok({ ...view, ...getPolicy(store, resourceId) });
+  return ok({ ...view, ...setPolicy(store, resourceId, { policy: JSON.parse(content.toString() || "{}") }) }, bucket);
 }
 
 function answerUpload(store: Store, request: Request, bucket: string, now: number): Reply {

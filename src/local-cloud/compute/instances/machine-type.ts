@@ -1,7 +1,10 @@
 import { canBecome, disksOf, isArm } from "../../../cluster/file/machine-series.ts";
 import { CloudError, invalid } from "../../cloud-error.ts";
 import type { Store } from "../../store.ts";
-import { keyOf, lastPart, type Place } from "../resource.ts";
+import type { Json } from "../collection.ts";
+import { filtered } from "../filter.ts";
+import { cpusOf } from "../quotas.ts";
+import { keyOf, lastPart, link, type Place } from "../resource.ts";
 import { architectureOf } from "./image.ts";
 import type { AttachedDisk } from "./instance.ts";
 
@@ -15,6 +18,26 @@ export function requireMachineType(place: Place, reference: string): string {
       `Machine type '${keyOf(place, "machineTypes", name)}' does not exist.`,
     );
   return name;
+}
+
+/** Returns what GET answers for a machine type, with the memory of a standard type. */
+export function machineTypeView(place: Place, name: string): Json {
+  const guestCpus = cpusOf(name);
+  const selfLink = link(keyOf(place, "machineTypes", name));
+  return {
+    kind: "compute#machineType",
+    name,
+    selfLink,
+    zone: lastPart(place.scope),
+    guestCpus,
+    memoryMb: 4096 * guestCpus,
+  };
+}
+
+/** Lists the standard types of the series E2, which every zone has. */
+export function machineTypeList(place: Place, filter: string | undefined): Json {
+  const all = [2, 4, 8, 16, 32].map((cpus) => machineTypeView(place, `e2-standard-${cpus}`));
+  return { kind: "compute#machineTypeList", items: filtered(all, filter, keyOf(place, "machineTypes", "")) };
 }
 
 /** Refuses disks of a type that the machine does not take, and a boot disk for other processors. */

@@ -36,6 +36,10 @@ export class NetworkApply {
     return this.#work;
   }
 
+  isHealthy(balancer: string, instance: string): boolean {
+    return this.#probes.healthOf(balancer, instance).healthy;
+  }
+
   async close(): Promise<void> {
     await this.#work.catch(() => undefined);
     this.#probes.stop();
