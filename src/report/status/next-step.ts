@@ -129,8 +129,16 @@ function instancesOf({ replicas, etcdNodes }: ClusterStatus): readonly ReplicaSt
 }
 
 function consoleCommand({ name, zone }: ReplicaStatus, { project }: ClusterStatus): string {
-  const read = ["gcloud", "compute", "instances", "get-serial-port-output", name];
-  return `${commandLine(...read, `--zone=${zone}`, `--project=${project}`)} | grep quorate:`;
+  const words = [
+    "gcloud",
+    "compute",
+    "instances",
+    "get-serial-port-output",
+    name,
+    `--zone=${zone}`,
+    `--project=${project}`,
+  ];
+  return `${commandLine(...words)} | grep quorate:`;
 }
 
 function namesOf(replicas: readonly ReplicaStatus[]): string {

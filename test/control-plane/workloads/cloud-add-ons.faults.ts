@@ -6,14 +6,15 @@ import { ensureCloudAddOns } from "../../../scripts/kubernetes/programs.ts";
 import { debianImage } from "../../../scripts/machine-image/container-images.ts";
 import type { Finding } from "../../../src/doctor/finding.ts";
 import { project, region } from "../../kit/cluster/cluster-text.ts";
+import { gcloudFolder } from "../../kit/gcloud/find-gcloud.ts";
+import { runGrants } from "../../kit/gcloud/gcloud-shell.ts";
 import { ask, compute, inventory } from "../../kit/journal/inventory.ts";
-import { gcloud } from "../../kit/local-cloud/gcloud.ts";
 import { canMakeNamespaces } from "../../kit/local-cloud/namespace-cloud.ts";
 import { ControlPlaneLab, patience } from "../control-plane-lab.ts";
 import { inside } from "../inside.ts";
 import { curl, fields, untilReady, webServer } from "./reach.ts";
 
-(canMakeNamespaces ? describe : describe.skip)("Google's own controllers, on real machines", () => {
+(canMakeNamespaces && gcloudFolder ? describe : describe.skip)("Google's own controllers, on real machines", () => {
   let lab: ControlPlaneLab;
   let applied: string;
 
@@ -118,7 +119,7 @@ import { curl, fields, untilReady, webServer } from "./reach.ts";
     "D12: after the commands that doctor prints, they start by themselves",
     async () => {
       const keys = await kubectl("get", "--raw", "/openid/v1/jwks");
-      for (const line of await doctorsOrders()) await gcloud(line, keys, (...call) => ask(lab.bench.cloud, ...call));
+      await runGrants(lab.bench.cloud, await doctorsOrders(), keys);
       const theirs =
         "--selector=app.kubernetes.io/name in (cloud-controller-manager,persistent-disk,persistent-disk-node)";
       await untilReady(lab, 4, "pods", "--namespace=kube-system", theirs);

@@ -6,15 +6,17 @@ import { projectNumber } from "../../../src/local-cloud/identity/project-number.
 import { type LocalCloud, startLocalCloud } from "../../../src/local-cloud/local-cloud.ts";
 import { simulatedDriver } from "../../../src/local-cloud/simulation/simulated-driver.ts";
 import { poolSpec, specOf } from "../../kit/cluster/cluster-fixture.ts";
+import { gcloudFolder } from "../../kit/gcloud/find-gcloud.ts";
+import { runGrants } from "../../kit/gcloud/gcloud-shell.ts";
 import { ask, carryOut, compute } from "../../kit/journal/inventory.ts";
 import { instanceBody } from "../../kit/local-cloud/client.ts";
-import { gcloud } from "../../kit/local-cloud/gcloud.ts";
 
 const spec = specOf("b", undefined, { workers: [poolSpec("general")] });
 const newKeys = () => generateKeyPairSync("rsa", { modulusLength: 1024 });
 const keys = newKeys();
 const zone = "zones/europe-west1-b";
 const email = (id: string) => `prod-${id}@acme-prod.iam.gserviceaccount.com`;
+const withGcloud = gcloudFolder ? test : test.skip;
 let cloud: LocalCloud;
 let host: DriverHost;
 
@@ -35,7 +37,7 @@ beforeAll(async () => {
     ...trustCluster(spec, "prod.yaml"),
     ...provideAccount(spec, "persistent-disk"),
   ];
-  for (const line of lines) await gcloud(line, jwks, (...call) => ask(cloud, ...call));
+  await runGrants(cloud, lines, jwks);
 });
 afterAll(() => cloud.stop());
 
@@ -75,26 +77,45 @@ function logIn(changes?: object): string {
   ).accessToken;
 }
 
-test("C7: after doctor's commands, the driver makes a disk and gives it to a worker, but to no replica, and makes no firewall rule", () => {
-  const token = logIn();
-  post(compute(`${zone}/disks`), { name: "volume" }, token);
-  const attach = (name: string) =>
-    post(compute(`${zone}/instances/${name}/attachDisk`), { source: `${zone}/disks/volume` }, token);
-  expect(() => attach("replicas")).toThrow("iam.serviceAccounts.actAs");
-  expect(attach("workers")).toMatchObject({ status: "DONE" });
-  expect(() => post(compute("global/firewalls"), { name: "open" }, token)).toThrow("compute.firewalls.create");
-});
+withGcloud(
+  "C7: after doctor's commands, the driver makes a disk and gives it to a worker, but to no replica, and makes no firewall rule",
+  () => {
+    const token = logIn();
+    post(compute(`${zone}/disks`), { name: "volume" }, token);
+    const attach = (name: string) =>
+      post(compute(`${zone}/instances/${name}/attachDisk`), { source: `${zone}/disks/volume` }, token);
+    expect(() => attach("replicas")).toThrow("iam.serviceAccounts.actAs");
+    expect(attach("workers")).toMatchObject({ status: "DONE" });
+    expect(() => post(compute("global/firewalls"), { name: "open" }, token)).toThrow("compute.firewalls.create");
+  },
+);
 
-test("a token is refused that has ended, is meant for the API server, or is another issuer's or cluster's", () => {
-  const wrong = [{ exp: 1 }, { aud: ["https://kubernetes.default.svc.cluster.local"] }, { iss: "https://example.com" }];
-  for (const changes of wrong) expect(exchange(changes)).toEqual({ error: "invalid_grant" });
-  expect(exchange({}, newKeys().privateKey)).toEqual({ error: "invalid_grant" });
-});
+withGcloud(
+  "a token is refused that has ended, is meant for the API server, or is another issuer's or cluster's",
+  () => {
+    const wrong = [
+      { exp: 1 },
+      { aud: ["https://kubernetes.default.svc.cluster.local"] },
+      { iss: "https://example.com" },
+    ];
+    for (const changes of wrong) expect(exchange(changes)).toEqual({ error: "invalid_grant" });
+    expect(exchange({}, newKeys().privateKey)).toEqual({ error: "invalid_grant" });
+  },
+);
 
-test("other pods of the cluster get no rights", () => {
+withGcloud("other pods of the cluster get no rights", () => {
   const other = { sub: "system:serviceaccount:default:persistent-disk" };
   expect(() => logIn(other)).toThrow("getAccessToken");
   expect(() => post(compute(`${zone}/disks`), { name: "other" }, exchange(other).access_token)).toThrow(
     "compute.disks.create",
   );
+});
+
+withGcloud("a provider with a condition issues no token, because the local cloud cannot evaluate it", async () => {
+  const provider = "/v1/projects/acme-prod/locations/global/workloadIdentityPools/cluster-prod/providers/kubernetes";
+  const condition = (attributeCondition: string) =>
+    ask(cloud, `${provider}?updateMask=attributeCondition`, "PATCH", { attributeCondition });
+  await condition("false");
+  expect(() => exchange()).toThrow("attributeCondition");
+  await condition("");
 });
