@@ -14,8 +14,7 @@ const base = {
 
 /**
  * `*.test.ts` needs nothing but this repository, nor does `*.thorough.ts`, which goes through thousands of cases;
- * `*.integration.ts` starts real programs (CONTRIBUTING); `*.exhaustive.ts` and `*.faults.ts` take many minutes and are run
- * by `npm run test:exhaustive` and `test:faults` only.
+ * `*.integration.ts` starts real programs. The other projects are long suites; scripts/test/tiers.ts says what each needs.
  */
 export default {
   maxWorkers: "100%",
@@ -27,6 +26,8 @@ export default {
     { ...base, displayName: "thorough", testMatch: ["<rootDir>/test/**/*.thorough.ts"] },
     { ...base, displayName: "exhaustive", testMatch: ["<rootDir>/test/**/*.exhaustive.ts"] },
     { ...base, displayName: "faults", testMatch: ["<rootDir>/test/**/*.faults.ts"] },
+    { ...base, displayName: "machines", testMatch: ["<rootDir>/test/**/*.machines.ts"] },
+    { ...base, displayName: "provider", testMatch: ["<rootDir>/test/**/*.provider.ts"] },
     { ...base, displayName: "integration", testMatch: ["<rootDir>/test/**/*.integration.ts"] },
   ],
 };

@@ -22,3 +22,8 @@ rules:
       # `pull_request_target` starts the workflow as the default branch has it, so that a pull request cannot take the App's key.
       # Nothing is checked out, and a fork's pull request gets no identity.
       - own-app.yml
+  self-repository:
+    ignore:
+      # These run the repository's own code anyway, and actionlint does not know the syntax `$/`.
+      - ci.yml
+      - long-suites.yml

@@ -13,43 +13,59 @@ concurrency:
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
 jobs:
-  test:
+  fast:
+    # As on a contributor's machine: no root, and nothing installed but Node.js.
     runs-on: ubuntu-24.04
-    timeout-minutes: 90
+    timeout-minutes: 20
     steps:
       - uses: actions/checkout@08c6903cd8c0fde910a37f88322edcfb5dd907a8 # v5.0.0
         with:
           persist-credentials: false
       - uses: actions/setup-node@a0853c24544627f65ddf259abe73b1d18a591444 # v5.0.0
         with:
-          node-version: 24
+          node-version: 20
           cache: npm
-      - uses: actions/setup-go@44694675825211faa026b3c33043df3e48a5fa00 # v6.0.0
-        with:
-          go-version: 1.26.8
-          cache: false
-      - uses: hashicorp/setup-terraform@b9cd54a3c349d3f38e8881555d616ced269862dd # v3.1.2
-        with:
-          terraform_version: 1.11.4
-          terraform_wrapper: false
       # No package's install script runs but that of `node`, which puts the program of that version in its place.
       - run: npm ci --ignore-scripts
       - run: npm rebuild node
       - run: npm test
 
-  provider-sums:
-    # What Terraform's registry serves is what the sources expect: elsewhere, tests have a provider that they have built.
+  integration:
     runs-on: ubuntu-24.04
-    timeout-minutes: 10
+    timeout-minutes: 60
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - { tier: integration, shard: 1/3 }
+          - { tier: integration, shard: 2/3 }
+          - { tier: integration, shard: 3/3 }
+          - { tier: control-plane, shard: 1/1 }
+    env:
+      TIER: ${{ matrix.tier }}
+      SHARD: ${{ matrix.shard }}
+      QUORATE_REQUIRE_LAB: "true"
     steps:
       - uses: actions/checkout@08c6903cd8c0fde910a37f88322edcfb5dd907a8 # v5.0.0
         with:
           persist-credentials: false
-      - uses: actions/setup-node@a0853c24544627f65ddf259abe73b1d18a591444 # v5.0.0
+      - uses: ./.github/actions/set-up
         with:
-          node-version: 24
-      - uses: hashicorp/setup-terraform@b9cd54a3c349d3f38e8881555d616ced269862dd # v3.1.2
+          cache: ${{ matrix.tier }}
+      - name: Run the tier as root
+        run: sudo -E env PATH="$PATH" HOME="$HOME" node scripts/test.ts "$TIER" --shard "$SHARD"
+      - name: Let the cache read what root has built
+        run: sudo chmod -R a+rX ~/.cache/quorate
+
+  provider-sums:
+    # Holds the checksums in the sources against what both registries serve.
+    runs-on: ubuntu-24.04
+    timeout-minutes: 15
+    steps:
+      - uses: actions/checkout@08c6903cd8c0fde910a37f88322edcfb5dd907a8 # v5.0.0
         with:
-          terraform_version: 1.11.4
-          terraform_wrapper: false
+          persist-credentials: false
+      - uses: ./.github/actions/set-up
+        with:
+          cache: provider-sums
       - run: node scripts/check-provider-sums.ts

@@ -12,7 +12,7 @@ const reusable = ".github/workflows/clusters.yml";
 const single = "examples/workflows/single-cluster.yml";
 const examples = readdirSync("examples/workflows").map((file) => join("examples/workflows", file));
 const files = [...examples, reusable];
-const all = [...files, ".github/workflows/ci.yml", ".github/workflows/release.yml"];
+const all = [...files, ...["ci", "long-suites", "release"].map((name) => `.github/workflows/${name}.yml`)];
 const { inputs } = parse(readFileSync("action.yml", "utf8")) as { inputs: Record<string, unknown> };
 
 /** What this build of the linter does not know yet. */
@@ -32,7 +32,7 @@ describe("all workflows", () => {
 
   test.each(all)("%s names every action of others by its commit, with the version beside it", (file) => {
     const uses = readFileSync(file, "utf8").match(/\buses: .*/g) ?? [];
-    const others = uses.filter((each) => !each.startsWith("uses: quorate/quorate"));
+    const others = uses.filter((each) => !/^uses: (quorate\/quorate|\.\/)/.test(each));
     for (const each of others) expect(each).toMatch(/^uses: [\w-]+\/[\w-]+@[0-9a-f]{40} # v\d+\.\d+\.\d+$/);
   });
 });

@@ -1,5 +1,9 @@
+import { test } from "@jest/globals";
 import { canMakeNamespaces } from "../kit/local-cloud/namespace-cloud.ts";
 import { describeLife } from "./life.ts";
 
-// Without root there are no namespaces.
-describeLife(canMakeNamespaces ? "namespaces" : "simulation", 3);
+if (canMakeNamespaces) describeLife("namespaces", 3);
+else {
+  test.todo("the life of a real control plane is skipped: namespaces need root on Linux");
+  describeLife("simulation", 3);
+}

@@ -13,6 +13,8 @@ import { Client, instanceBody, zoneB } from "./client.ts";
 const lab = join(import.meta.dirname, "../../../lab");
 /** Namespaces are root's to make. */
 export const canMakeNamespaces = process.platform === "linux" && process.getuid?.() === 0;
+if (!canMakeNamespaces && process.env["QUORATE_REQUIRE_LAB"])
+  throw new Error("QUORATE_REQUIRE_LAB is set, so tests of the lab must not be skipped. Run them as root on Linux.");
 const patienceMs = 300_000;
 const execute = promisify(execFile);
 
