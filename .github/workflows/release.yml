@@ -31,9 +31,10 @@ jobs:
         run: test "$GITHUB_REF_NAME" = "v$(jq --raw-output .version package.json)"
       - run: npm ci --ignore-scripts
       - run: npm rebuild node
+      - run: npm run build
+      - name: The bundles are committed as they are built
+        run: git add --intent-to-add dist && git diff --exit-code --stat dist
       - run: mkdir release && npm pack --pack-destination release
-      - name: The action is committed as it is built
-        run: git diff --exit-code --stat dist/index.js
       - run: node scripts/try-package.ts release/*.tgz
       - run: cd release && sha256sum -- *.tgz > SHA256SUMS
       - uses: actions/upload-artifact@ea165f8d65b6e75b540449e92b4886f43607fa02 # v4.6.2

@@ -1,17 +1,17 @@
 import { spawnSync } from "node:child_process";
-import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { cpSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "@jest/globals";
 import { parseClusterFile } from "../../src/cluster/parse.ts";
 import { standaloneControlPlane } from "../../src/constructs/desired.ts";
 import { stackSettings, synth } from "../../src/constructs/synth.ts";
+import { Release } from "../package/release.ts";
 
-const root = mkdtempSync(join(tmpdir(), "quorate-package-"));
+const release = new Release();
+const { root } = release;
 const app = join(root, "app");
 const installed = join(app, "node_modules/quorate");
-const { version } = JSON.parse(readFileSync("package.json", "utf8"));
-const packed = join(root, `quorate-${version}.tgz`);
+let packed: string;
 
 /** Runs a program and returns what it prints; an exit code other than 0 fails the test. */
 function run(directory: string, program: string, ...words: string[]): string {
@@ -24,13 +24,8 @@ function run(directory: string, program: string, ...words: string[]): string {
 
 /** The project of examples/cdktf with the packed package and its peers, and with nothing else. */
 beforeAll(() => {
-  // Packing builds, and this repository's own dist is in use.
-  const sources = join(root, "sources");
-  for (const path of ["package.json", "tsconfig.json", "README.md", "LICENSE", "docs", "examples", "src", "scripts"]) {
-    cpSync(path, join(sources, path), { recursive: true });
-  }
-  symlinkSync(resolve("node_modules"), join(sources, "node_modules"));
-  run(sources, "npm", "pack", "--pack-destination", root);
+  release.build();
+  packed = release.pack();
 
   cpSync("examples/cdktf", app, { recursive: true });
   mkdirSync(installed, { recursive: true });
@@ -39,7 +34,7 @@ beforeAll(() => {
     symlinkSync(resolve("node_modules", name), join(app, "node_modules", name));
   }
 });
-afterAll(() => rmSync(root, { recursive: true }));
+afterAll(() => release.remove());
 
 test("the package runs where nothing else is installed: the help of every command, and a plan", () => {
   expect(run(".", "node", "scripts/try-package.ts", packed)).toMatch(/ works: /);
