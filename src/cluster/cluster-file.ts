@@ -30,7 +30,7 @@ export const clusterFile = z
           description: "At most 20 characters, because resource names derive from it. It cannot change later.",
         }),
       })
-      .meta({ title: "Metadata", description: "What the cluster is called." }),
+      .meta({ title: "Metadata", description: "Identifies the cluster." }),
     spec: z
       .strictObject({
         project: named(projectId, { title: "Project", description: "ID of the Google Cloud project." }),
@@ -44,7 +44,7 @@ export const clusterFile = z
         image: z.enum(images).default("debian-cloud/debian-12").meta({
           title: "Image",
           description:
-            "Image family of the replicas. Another family replaces them, one at a time. Arm machines get the family of the same release for Arm.",
+            "Image family of the replicas. Another family replaces them, one at a time. Arm machines use the Arm image of the same release.",
         }),
         deletionProtection: z.boolean().default(true).meta({
           title: "Deletion protection",
@@ -59,7 +59,7 @@ export const clusterFile = z
         addons: addons.schema,
         terraform: terraform.schema,
       })
-      .meta({ title: "Spec", description: "The cluster that is asked for." }),
+      .meta({ title: "Spec", description: "The desired state of the cluster." }),
   })
   .meta({ title: "Quorate cluster", description: "A highly available Kubernetes control plane on Compute Engine." });
 

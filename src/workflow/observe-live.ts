@@ -70,7 +70,7 @@ export async function observeLive(workspace: Workspace, storage: Storage, wanted
 export function drifted(lines: readonly string[]): RunError {
   return new RunError(
     "drift",
-    "The cluster was changed outside Quorate, and no step can set all of it back",
+    "The cluster was changed outside Quorate, and not all of the changes can be reverted",
     "Follow the advice for each change, then run the command again",
     lines,
   );
@@ -85,7 +85,7 @@ function usable(resources: readonly StateResource[]): readonly StateResource[] {
     "Check each resource: use `terraform untaint` if it is complete, and `terraform state rm` if it does not belong to this cluster",
     odd.map(
       ({ address, tainted, deposed }) =>
-        `${address} ${tainted ? "is tainted" : deposed ? "is deposed" : "is not Quorate's"}`,
+        `${address} ${tainted ? "is tainted" : deposed ? "is deposed" : "is not managed by Quorate"}`,
     ),
   );
 }

@@ -73,7 +73,7 @@ export async function runDeletionStep(step: DetailedStep, run: StepRun): Promise
     const isDrift = error instanceof RunError && error.code === "drift";
     if (run.signal.aborted || !(isDrift || error instanceof TerraformError)) throw error;
     const lines = [error.message, ...step.changes.flatMap(driftLines).map((line) => `  ${line}`)];
-    run.emit({ event: "message", text: `${lines.join("\n")}\nThe deletion continues without setting this back` });
+    run.emit({ event: "message", text: `${lines.join("\n")}\nThe deletion continues without reverting this` });
   }
   run.workspace.ignore(driftedAttributes(step.changes));
 }
@@ -115,7 +115,7 @@ function unexpected({ id }: DetailedStep): RunError {
   return new RunError(
     "unexpected-topology",
     `Step ${id} was applied, but Terraform's state does not show the expected result`,
-    "Run the same command again. If the error stays, report it with the output of `quorate status`",
+    "Run the same command again. If the error persists, report it with the output of `quorate status`",
   );
 }
 

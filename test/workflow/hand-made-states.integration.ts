@@ -68,7 +68,7 @@ describe("R7, R11: states that somebody has made by hand", () => {
     [
       "a resource in a module",
       (state) => Object.assign(instanceOf(state, "life-c").resource, { module: "module.own" }),
-      /module\.own\.google_compute_instance\.replica_life-c is not Quorate's/,
+      /module\.own\.google_compute_instance\.replica_life-c is not managed by Quorate/,
     ],
     [
       "a resource under another address",

@@ -7,7 +7,7 @@ const schema = z
     network: z.enum(["none", "flannel"]).default("none").meta({
       title: "Pod network",
       description:
-        "Network of the pods. flannel: Quorate installs it and keeps it up to date. none: you install one; until then, nodes are not ready.",
+        "Pod network (CNI). flannel: Quorate installs it and keeps it up to date. none: you install one; until then, nodes are not ready.",
     }),
     metricsServer: z.boolean().default(false).meta({
       title: "Metrics server",
@@ -16,17 +16,17 @@ const schema = z
     cloudControllerManager: z.boolean().default(false).meta({
       title: "Cloud controller manager",
       description:
-        "Whether Services of the type LoadBalancer get a load balancer. It is off until an administrator grants it its rights.",
+        "Whether Services of the type LoadBalancer get a load balancer. It is disabled until an administrator grants its IAM permissions.",
     }),
     persistentDisk: z.boolean().default(false).meta({
       title: "Persistent disks",
       description:
-        "Whether Quorate installs the CSI driver for persistent disks, and storage classes. It is off until an administrator grants it its rights.",
+        "Whether Quorate installs the CSI driver for persistent disks, and storage classes. It is disabled until an administrator grants its IAM permissions.",
     }),
     charts: charts.schema,
   })
-  .meta({ title: "Add-ons", description: "What Quorate keeps in the cluster beside the control plane." })
+  .meta({ title: "Add-ons", description: "Add-ons that Quorate manages in the cluster." })
   .prefault({});
 
-/** What Quorate keeps in the cluster beside the control plane. */
+/** Add-ons that Quorate manages in the cluster. */
 export const addons = { schema, rules: [] } satisfies Section<typeof schema>;

@@ -90,7 +90,7 @@ const external = z
     machineType: machineType("Machine type of all nodes without their own.").default("e2-standard-2"),
     nodes: z.array(node).meta({
       title: "etcd nodes",
-      description: "1, 3 or 5 instances. The first one begins a new cluster.",
+      description: "1, 3 or 5 instances. The first one bootstraps a new cluster.",
       minItems: 1,
       maxItems: 5,
     }),
@@ -101,7 +101,7 @@ const external = z
 
 const schema = z
   .discriminatedUnion("topology", [stacked, external])
-  .meta({ title: "etcd", description: "The store behind the API." })
+  .meta({ title: "etcd", description: "The cluster's etcd." })
   .prefault({});
 
 /** One node, or three or five: an even number tolerates no more failures than one less. */
@@ -115,5 +115,5 @@ const nodeCount: SectionRule<z.output<typeof schema>> = (section) => {
 const nodesSpread: SectionRule<z.output<typeof schema>> = (section) =>
   votersSpread("nodes", "etcd node", "nodes" in section ? (section.nodes ?? []) : []);
 
-/** The store behind the API. */
+/** The cluster's etcd. */
 export const etcd = { schema, rules: [nodeCount, nodesSpread] } satisfies Section<typeof schema>;

@@ -44,7 +44,7 @@ const schema = z
           "With egress: existingNat, the addresses of that NAT. The API is open to them, because nodes reach it from there.",
       }),
   })
-  .meta({ title: "Network", description: "Where the cluster lives and which addresses it uses." })
+  .meta({ title: "Network", description: "The cluster's VPC network and IP ranges." })
   .register(plannedKeys, {
     hostProject: "Remove it, and use a network of the cluster's own project: a Shared VPC cannot be used yet",
   })
@@ -103,7 +103,7 @@ const rangesApart: Rule = ({ podCidr, serviceCidr }) => {
   const services = parseCidr(serviceCidr ?? "");
   if (pods === undefined || services === undefined || !overlap(pods, services)) return [];
   const message = `The service range ${serviceCidr} overlaps the pod range ${podCidr}`;
-  const remedy = `Choose ranges without a common address, such as ${goodPods} and ${defaultServices}`;
+  const remedy = `Choose ranges that do not overlap, such as ${goodPods} and ${defaultServices}`;
   const path = [serviceCidr === defaultServices ? "podCidr" : "serviceCidr"];
   return [{ path, problem: { code: "Q036", message, remedy } }];
 };
@@ -118,7 +118,7 @@ const besideSubnetworks: Rule = ({ name, ...ranges }) => {
     const range = ranges[key] ?? "";
     const parsed = parseCidr(range);
     if (range === defaultPods || parsed === undefined || !overlap(parsed, autoMode)) return [];
-    const message = `${range} overlaps 10.128.0.0/9, where the network default has its subnetworks and gets more of them`;
+    const message = `${range} overlaps 10.128.0.0/9, which the default network uses for its current and future subnetworks`;
     const remedy = `For a new cluster, choose a range outside of it, such as ${goodPods}. A cluster that exists keeps its range`;
     return [{ path: [key], problem: { code: "Q093", message, remedy } }];
   });
@@ -127,7 +127,7 @@ const besideSubnetworks: Rule = ({ name, ...ranges }) => {
 /** The addresses of a NAT of one's own are known, because nodes reach the API from there; and there are none without it. */
 const natIpsOfOwnNat: Rule = ({ egress, natIps }) => {
   if (egress === "managedNat" && natIps !== undefined && natIps.length > 0) {
-    const message = "natIps are the addresses of a NAT of yours, but egress is managedNat";
+    const message = "natIps is only for an existing NAT, but egress is managedNat";
     const remedy = "Write egress: existingNat, or remove natIps: the cluster's own NAT may reach the API anyway";
     return [{ path: ["natIps"], problem: { code: "Q091", message, remedy } }];
   }
@@ -137,7 +137,7 @@ const natIpsOfOwnNat: Rule = ({ egress, natIps }) => {
   return [{ path: ["egress"], problem: { code: "Q092", message, remedy } }];
 };
 
-/** Where the cluster lives and which addresses it uses. */
+/** The cluster's VPC network and IP ranges. */
 export const network = {
   schema,
   rules: [rangeSizes, rangesRoutable, rangesApart, besideSubnetworks, natIpsOfOwnNat],

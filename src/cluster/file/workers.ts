@@ -37,12 +37,12 @@ const pool = z
     }),
     zones: z
       .array(named(zoneName, { title: "Zone", description: "Zone of the region.", examples: ["europe-west1-b"] }))
-      .meta({ title: "Zones", description: "Where its nodes are, spread evenly.", minItems: 1 }),
-    size: nodeCount("Size", "How many nodes it has in all zones together. Write this or `autoscale`.").optional(),
+      .meta({ title: "Zones", description: "Zones of the pool. Nodes are spread evenly over them.", minItems: 1 }),
+    size: nodeCount("Size", "Total number of nodes across all zones. Write this or `autoscale`.").optional(),
     autoscale: z
       .strictObject({
-        min: nodeCount("Minimum", "How many nodes it has at least, in all zones together."),
-        max: nodeCount("Maximum", "How many nodes it gets at most, in all zones together."),
+        min: nodeCount("Minimum", "Minimum number of nodes across all zones."),
+        max: nodeCount("Maximum", "Maximum number of nodes across all zones."),
       })
       .meta({ title: "Autoscale", description: "Instead of `size`: the cluster autoscaler adds and removes nodes." })
       .optional(),
@@ -54,18 +54,18 @@ const pool = z
       maximum: diskSize.max,
     }).default(100),
     labels: z
-      .record(z.string(), z.string().meta({ title: "Value", description: "What the label says. It may be empty." }))
+      .record(z.string(), z.string().meta({ title: "Value", description: "The label's value. It may be empty." }))
       .default({})
       .meta({
         title: "Labels",
-        description: "Labels of its nodes, by which pods choose them.",
+        description: "Kubernetes labels of the pool's nodes.",
         examples: [{ tier: "batch" }],
       }),
     taints: z
       .array(
         text(taintProblem, {
           title: "Taint",
-          description: "As `kubectl taint` takes it.",
+          description: "A taint in the syntax of `kubectl taint`.",
           pattern: taintPattern,
           examples: ["dedicated=batch:NoSchedule"],
         }).register(typeRemedies, { remedy: () => "Write KEY=VALUE:EFFECT, such as dedicated=batch:NoSchedule" }),
@@ -87,7 +87,7 @@ const pool = z
       examples: ["batch-nodes"],
     }).optional(),
   })
-  .meta({ title: "Worker pool", description: "Nodes for workloads that are all alike." });
+  .meta({ title: "Worker pool", description: "A group of identical worker nodes." });
 
 const schema = z.array(pool).default([]).meta({
   title: "Workers",
@@ -130,7 +130,7 @@ const mostRepaired = 25;
 const repairedGroups: Rule = (pools) => {
   const count = pools.flatMap((pool) => (pool?.autoRepair === true ? (pool.zones ?? []) : [])).length;
   if (count <= mostRepaired) return [];
-  const message = `The pools with autoRepair have ${count} zones together, and at most ${mostRepaired} can be repaired`;
+  const message = `The pools with autoRepair have ${count} instance groups (one per pool and zone); the limit is ${mostRepaired}`;
   return [{ path: [], problem: { code: "Q098", message, remedy: "Write autoRepair: false in some pools" } }];
 };
 

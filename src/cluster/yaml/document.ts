@@ -91,7 +91,7 @@ const meanings: Partial<Record<YAMLError["code"], readonly [Code, string]>> = {
   DUPLICATE_KEY: ["Q002", "Remove one of the two"],
   TAB_AS_INDENT: ["Q001", "Indent with spaces"],
   NON_STRING_KEY: ["Q008", "Write a plain word as key"],
-  TAG_RESOLVE_FAILED: ["Q008", "Remove the tag; the format has none"],
+  TAG_RESOLVE_FAILED: ["Q008", "Remove the tag; cluster files do not support YAML tags"],
   BAD_DIRECTIVE: ["Q008", "Remove the directive"],
 };
 

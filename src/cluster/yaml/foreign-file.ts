@@ -26,7 +26,7 @@ export function findForeign(document: Document): Finding | undefined {
     kind === undefined ? pairsOf(contents.items, "spec").length > 0 : nearest(kind, ["Cluster"]) !== undefined;
   if (isNamedCluster && !apiVersion.includes(".")) return undefined;
   const what = kind === undefined ? "something" : quote(kind);
-  return foreign(offset, `This file is ${what} of ${quote(apiVersion)}, not a cluster of Quorate's`);
+  return foreign(offset, `This file is ${what} of ${quote(apiVersion)}, not a Quorate cluster`);
 }
 
 function isOurs(apiVersion: string): boolean {

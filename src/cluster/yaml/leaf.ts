@@ -77,7 +77,7 @@ function isScalar(value: unknown): value is string | number | boolean {
 
 function subject(value: unknown): string {
   if (value === null) return "There is no value";
-  if (!isScalar(value)) return `There is ${quote(value)}`;
+  if (!isScalar(value)) return `The value is ${quote(value)}`;
   const names = { string: "text", number: "a number", boolean: "a boolean" } as const;
   return `${quote(value)} is ${names[typeof value as keyof typeof names]}`;
 }

@@ -89,14 +89,14 @@ function meaningOf(character: string): Meaning | undefined {
   }
   if (/[\p{Z}\u0085]/u.test(character)) {
     return {
-      what: "which is no ordinary space",
+      what: "which is not an ordinary space",
       remedy: "Write an ordinary space instead, or delete it at the end of a line",
     };
   }
   const plain = asciiOf(character);
   if (plain !== undefined) return { what: `which only looks like ${plain}`, remedy: `Write ${plain} instead` };
   if (/[\p{Script=Cyrillic}\p{Script=Greek}]/u.test(character)) {
-    return { what: "which is no Latin letter", remedy: "Write the Latin letter instead" };
+    return { what: "which is not a Latin letter", remedy: "Write the Latin letter instead" };
   }
   return undefined;
 }

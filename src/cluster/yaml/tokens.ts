@@ -21,14 +21,14 @@ export type Tokens = { readonly tokens: readonly CST.Token[] } | { readonly refu
  * limits come first because composing is recursive and, in mappings and aliases, of quadratic cost.
  */
 export function readTokens(text: string): Tokens {
-  if (Buffer.byteLength(text) > mostBytes) return refuse(0, "Q005", "The file has more than 1 MiB", smaller);
+  if (Buffer.byteLength(text) > mostBytes) return refuse(0, "Q005", "The file is larger than 1 MiB", smaller);
   const found = control.exec(text);
   if (found !== null) {
     const remedy =
       found[0] === "\r"
-        ? "Save the file with the line ends of Linux (LF) or of Windows (CRLF)"
+        ? "Save the file with LF or CRLF line endings"
         : "Remove it; a file in UTF-16 must be saved as UTF-8";
-    return refuse(found.index, "Q007", `There is the control character ${quote(found[0])}`, remedy);
+    return refuse(found.index, "Q007", `Unexpected control character ${quote(found[0])}`, remedy);
   }
   const parser = new Parser();
   const tokens: CST.Token[] = [];

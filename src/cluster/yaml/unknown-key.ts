@@ -73,7 +73,7 @@ function keyOfOtherKind(key: string, choice?: KindChoice): Problem | undefined {
   if (names.length === 0) return undefined;
   return {
     code: "Q010",
-    message: `There is no key ${quote(key)} in this kind`,
+    message: `Unknown key ${quote(key)} for this kind`,
     remedy: `Remove it, or write ${discriminator}: ${either(names)}, which has this key`,
   };
 }
@@ -81,7 +81,7 @@ function keyOfOtherKind(key: string, choice?: KindChoice): Problem | undefined {
 /** The problem of a key that its mapping does not know, with the likeliest way out. */
 function unknownKey(pair: Pair, keys: readonly string[], meant: string | undefined, root: z.ZodType): Problem {
   const key = keyOf(pair) ?? "";
-  const message = `There is no key ${quote(key)}`;
+  const message = `Unknown key ${quote(key)}`;
   const foreign = foreignSpelling(key, keys);
   if (foreign !== undefined)
     return { code: "Q010", message, remedy: `Write ${foreign.write ?? `${foreign.key} instead`}` };

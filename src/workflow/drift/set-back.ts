@@ -21,7 +21,7 @@ export async function confirmSetBack(step: DetailedStep, topology: Topology, wor
   const { changes, lasting } = driftOf(narrowed(left, workspace.configuration(topology)));
   throw new RunError(
     "drift",
-    `Step ${step.id} was applied twice, but what it sets back does not stay set`,
+    `Step ${step.id} was applied twice, but the drift keeps coming back`,
     "Look in Cloud Audit Logs for a policy or controller that changes these attributes, and exempt the cluster from it. If there is none, the provider and GCE disagree: set another spec.terraform.googleProviderVersion, and report it",
     [...lasting, ...changes.flatMap(driftLines)],
   );

@@ -31,7 +31,7 @@ async function againstController(command: string): Promise<Ended> {
   return ended;
 }
 
-describe("an attribute that does not stay set", () => {
+describe("an attribute that keeps coming back", () => {
   beforeAll(async () => {
     await bench.apply({ zones: "b" });
     await changePriority();
@@ -43,7 +43,7 @@ describe("an attribute that does not stay set", () => {
       await bench.write({ zones: "b", etcdDiskGb: 200 });
       const { code, stdout, stderr } = await againstController("apply");
       expect(stderr).toContain(difference);
-      expect(stderr).toMatch(/does not stay set[\s\S]*\[drift\][\s\S]*googleProviderVersion/);
+      expect(stderr).toMatch(/keeps coming back[\s\S]*\[drift\][\s\S]*googleProviderVersion/);
       expect(stdout + stderr).not.toContain("Step 2 of 2");
       expect(code).toBe(1);
     },

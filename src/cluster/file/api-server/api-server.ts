@@ -14,7 +14,7 @@ const schema = z
   .strictObject({
     authentication: z
       .strictObject({ issuers: issuers.schema })
-      .meta({ title: "Authentication", description: "How people log in, beside certificates." })
+      .meta({ title: "Authentication", description: "User authentication, in addition to client certificates." })
       .prefault({}),
     audit: audit.schema,
     extraArgs: extraArgs.schema,
@@ -45,7 +45,7 @@ function byKey(record: object = {}): object {
 const fitMetadata: SectionRule<Options> = (options) => {
   const size = Math.ceil((apiServerText(options) ?? "").length / 1024);
   if (size <= mostKiB) return [];
-  const message = `The options have ${size} KiB, and the metadata of a replica has room for ${mostKiB} KiB`;
+  const message = `The options take ${size} KiB of instance metadata; the limit is ${mostKiB} KiB`;
   return [{ path: [], problem: { code: "Q125", message, remedy: "List fewer certificates or audit rules" } }];
 };
 

@@ -27,7 +27,7 @@ const rule = z
     verbs: list("Verbs", "Such as `get` or `delete`. Default: all."),
     namespaces: list("Namespaces", "Names of namespaces. Default: all."),
     resources: z.array(resources).meta({ title: "Resources", description: "By API group. Default: all." }).optional(),
-    nonResourceURLs: list("Other paths", "Paths that are no resources, such as `/readyz*`."),
+    nonResourceURLs: list("Other paths", "Non-resource URL paths, such as `/readyz*`."),
   })
   .meta({ title: "Audit rule", description: "A rule of Kubernetes' audit policy." });
 
@@ -35,14 +35,15 @@ const schema = z
   .strictObject({
     rules: z.array(rule).default([]).meta({
       title: "Audit rules",
-      description: "They replace Quorate's. The first that matches counts. Secrets are always recorded as Metadata.",
+      description:
+        "They replace Quorate's default rules. The first matching rule applies. Secrets are always recorded as Metadata.",
     }),
     webhook: z
       .strictObject({
         url: httpsUrl("Where events are sent. It is not secret.", "https://audit.example.com/events"),
         certificateAuthority: certificateAuthority(),
       })
-      .meta({ title: "Audit webhook", description: "A server that gets the events, too." })
+      .meta({ title: "Audit webhook", description: "A webhook that also receives the audit events." })
       .optional(),
   })
   .meta({ title: "Audit", description: "What API servers record, and where." })
@@ -56,9 +57,12 @@ const canMatch: Rule = ({ rules = [] }) =>
       { path: ["rules", index], problem: { code: "Q127", message, remedy } as const },
     ];
     if (paths.length > 0 && resources.length + namespaces.length > 0)
-      return found("This rule has nonResourceURLs beside resources or namespaces", "Write two rules");
+      return found("This rule combines nonResourceURLs with resources or namespaces", "Write two rules");
     if (paths.some((path = "*") => !/^(\*|\/[^*]*\*?)$/.test(path)))
-      return found("One of the nonResourceURLs is no path", "Begin it with a slash, and write * only at its end");
+      return found(
+        "One of the nonResourceURLs is not a valid path",
+        "Begin it with a slash, and write * only at its end",
+      );
     if (resources.some((each) => each?.resourceNames?.length && !each.resources?.length))
       return found("This rule has resourceNames without resources", "Add the resources that have these names");
     return [];
@@ -67,8 +71,8 @@ const canMatch: Rule = ({ rules = [] }) =>
 /** Some collectors take their token as a part of the path. */
 const hasNoToken: Rule = ({ webhook }) => {
   if (!/[^/]\/(?=[\w-]*\d)[\w-]{32}/.test(webhook?.url ?? "")) return [];
-  const message = "This address seems to have a token in it: plans and the metadata of replicas would show it";
-  const remedy = "Send the events to a relay of yours that adds the token. Change it if you have committed it";
+  const message = "This URL seems to contain a token: plans and the metadata of replicas would show it";
+  const remedy = "Send the events to a relay of yours that adds the token. Rotate the token if it was committed";
   return [{ path: ["webhook", "url"], problem: { code: "Q125", message, remedy } }];
 };
 

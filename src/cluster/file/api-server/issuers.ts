@@ -35,16 +35,16 @@ const issuer = z
     // Users and groups with these prefixes have rights already, such as kubeadm:cluster-admins.
     name: formed(
       /^(?!(system|kubeadm|quorate)$)[a-z][a-z0-9-]{0,31}$/,
-      "a name that an issuer may have",
+      "a valid issuer name",
       "Write up to 32 lower-case letters, digits and hyphens; not system, kubeadm or quorate",
-      { title: "Name", description: "Its users and groups begin with this name and a colon.", examples: ["staff"] },
+      { title: "Name", description: "Prefix of its user and group names, followed by a colon.", examples: ["staff"] },
     ),
     url: httpsUrl("The issuer, exactly as in the claim `iss` of its tokens.", "https://login.example.com"),
     audiences: z
       .array(
         formed(
           /^(?!quorate\/)[!-~]{1,255}$/,
-          "an audience for people",
+          "a valid audience for users",
           "Write the client ID. Audiences that begin with quorate/ are for nodes",
           { title: "Audience", description: "A client ID." },
         ),
@@ -57,7 +57,7 @@ const issuer = z
         z.string(),
         z
           .string()
-          .meta({ title: "Value", description: "The text that the claim must be." })
+          .meta({ title: "Value", description: "The value that the claim must have." })
           .register(typeRemedies, {
             remedy: (value) => (typeof value === "boolean" || Array.isArray(value) ? onlyTextClaims : undefined),
           }),
@@ -112,7 +112,7 @@ const areNarrow: Rule = (all) =>
   all.flatMap(({ url = "", requiredClaims = {} } = {}, index) => {
     const owners = publicIssuers.get(url);
     if (owners === undefined || owners.some((name) => Object.hasOwn(requiredClaims, name))) return [];
-    const message = `Anybody can get a token from ${url}, and has the rights of system:authenticated with it`;
+    const message = `Anybody can get a token from ${url}, and gets the permissions of system:authenticated with it`;
     return [{ path: [index, "url"], problem: { code: "Q126", message, remedy: `Add ${owners[0]} to requiredClaims` } }];
   });
 

@@ -11,7 +11,7 @@ export function formed(pattern: RegExp, what: string, remedy: string, meta: z.co
 export function httpsUrl(description: string, example: string) {
   return formed(
     /^https:\/\/[a-z0-9][a-z0-9.-]{0,252}(:[0-9]{1,5})?(\/[\w./~-]{0,255})?$/,
-    "an address that API servers may call",
+    "a valid HTTPS URL",
     "Write https://HOST/PATH, without a user, a password or a query",
     { title: "URL", description, examples: [example] },
   );
@@ -21,8 +21,8 @@ export function httpsUrl(description: string, example: string) {
 export function certificateAuthority() {
   return formed(
     /^(-----BEGIN CERTIFICATE-----\n[A-Za-z0-9+/=\n]+\n-----END CERTIFICATE-----(\n+|$))+$/,
-    "a list of certificates",
-    "Write | and below it the CA's certificates as PEM, without any key",
+    "a PEM certificate bundle",
+    "Paste the CA's PEM certificates as a YAML block scalar (|), without any private key",
     { title: "Certificate authority", description: "Certificates of its CA, as PEM. Default: the public CAs." },
   ).optional();
 }

@@ -26,15 +26,15 @@ function label(longest: number, what: string, meta: z.core.GlobalMeta) {
 
 const chart = z
   .strictObject({
-    name: label(53, "a name for a release of Helm", {
+    name: label(53, "a valid Helm release name", {
       title: "Release name",
-      description: "Name of Helm's release. Another name removes the release and installs a new one.",
+      description: "Helm release name. Changing it removes the release and installs a new one.",
       examples: ["cert-manager"],
     }),
     chart: formed(
       /^(oci|https):\/\/[a-z0-9][a-z0-9.-]*(:[0-9]{1,5})?(\/\w[\w.-]*)*\/\w[\w-]*(\.(?!tgz$)[a-z][\w-]*)*$/,
       "Q111",
-      "the address of a chart",
+      "a valid chart URL",
       "Write oci://HOST/PATH/NAME, or the repository's https:// address and /NAME; without a user, a version or .tgz",
       {
         title: "Chart",
@@ -45,7 +45,7 @@ const chart = z
     version: formed(
       /^v?[0-9]+\.[0-9]+\.[0-9]+(-[0-9A-Za-z.-]+)?(\+[0-9A-Za-z.-]+)?$/,
       "Q112",
-      "one version of a chart",
+      "an exact chart version",
       "Write all three numbers, such as 1.20.1, and no range",
       { title: "Version", description: "Exact version of the chart.", examples: ["1.20.1"] },
     ),
@@ -53,23 +53,23 @@ const chart = z
       /^sha256:[0-9a-f]{64}$/,
       "Q112",
       "a digest",
-      "Download the chart with `helm pull`; write sha256: and what `sha256sum` says of the archive",
+      "Download the chart with `helm pull`; write sha256: followed by the archive's `sha256sum`",
       {
         title: "Digest",
         description: "`sha256:` and the checksum of the chart's archive (.tgz). No other archive is installed.",
       },
     ),
-    namespace: label(63, "a name for a namespace", {
+    namespace: label(63, "a valid namespace name", {
       title: "Namespace",
-      description: "Created if it is missing. Another namespace removes the release and installs a new one.",
+      description: "Created if it is missing. Changing it removes the release and installs a new one.",
       examples: ["cert-manager"],
     }),
     values: z
-      .record(z.string(), z.unknown().meta({ title: "Value", description: "Whatever the chart takes." }))
+      .record(z.string(), z.unknown().meta({ title: "Value", description: "Any value that the chart accepts." }))
       .default({})
       .meta({
         title: "Values",
-        description: "Settings of the chart. They are not secret: plans and the metadata of replicas have them.",
+        description: "Helm values. They are not secret: plans and instance metadata show them.",
         examples: [{ replicaCount: 2 }],
       }),
   })
@@ -77,7 +77,7 @@ const chart = z
 
 const schema = z.array(chart).default([]).meta({
   title: "Charts",
-  description: "Helm charts that Quorate installs, upgrades and removes, with all rights in the cluster.",
+  description: "Helm charts that Quorate installs, upgrades and removes, as cluster-admin.",
   maxItems: mostCharts,
 });
 
@@ -92,12 +92,12 @@ const namesDiffer: Rule = (all) =>
 
 const fitMetadata: Rule = (all) => {
   if (all.length > mostCharts) {
-    const message = `There are ${all.length} charts, and Quorate keeps at most ${mostCharts}`;
+    const message = `There are ${all.length} charts, and Quorate manages at most ${mostCharts}`;
     return [{ path: [], problem: { code: "Q113", message, remedy: "Install the others with Helm, Flux or Argo CD" } }];
   }
   const size = Math.ceil(chartsText(all.filter((each) => each !== undefined)).length / 1024);
   if (size <= mostKiB) return [];
-  const message = `The charts have ${size} KiB, and the metadata of a replica has room for ${mostKiB} KiB`;
+  const message = `The charts take ${size} KiB of instance metadata; the limit is ${mostKiB} KiB`;
   const remedy = "Write only the values that differ from the chart's defaults";
   return [{ path: [], problem: { code: "Q113", message, remedy } }];
 };

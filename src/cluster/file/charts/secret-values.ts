@@ -29,7 +29,7 @@ function looksSecret(name: string, value: string): boolean {
   return [...value.matchAll(setting)].some(([, key, text]) => holdsSecret(key, text));
 }
 
-const remedy = "Put it into a Secret, and give the chart the Secret's name. Change it if you have committed it";
+const remedy = "Put it into a Secret, and give the chart the Secret's name. Rotate it if it was committed";
 const readers = "plans, Terraform's state and the metadata of replicas would show it";
 
 /** Where values hold what is a secret (an error) or may be one (a warning). No message repeats it. */

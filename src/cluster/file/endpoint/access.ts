@@ -33,7 +33,7 @@ const fields = {
     .meta({
       title: "Extra SANs",
       description:
-        "More names and addresses for which the API servers' certificates are valid (subject alternative names), such as your DNS name for the API.",
+        "Additional subject alternative names for the API servers' certificates, such as your DNS name for the API.",
     }),
 };
 

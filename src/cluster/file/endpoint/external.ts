@@ -15,7 +15,7 @@ const schema = z.strictObject({
     .meta({
       title: "Load balancer",
       description:
-        "whenReplicated: a single replica holds the endpoint's IP itself. always: the IP never moves between holders; recommended for a cluster that will grow.",
+        "whenReplicated: a single replica holds the endpoint's IP itself. always: the IP is on a load balancer from the start and never moves; recommended for a cluster that will grow.",
     })
     .default("whenReplicated"),
   internalAddress: z
@@ -29,7 +29,7 @@ const schema = z.strictObject({
   ...access.fields,
   allowedCidrs: access.allowedCidrs(
     ["0.0.0.0/0"],
-    "Client ranges that may reach the API; by default the whole internet, which is a warning.",
+    "Client ranges that may reach the API; by default the whole internet, which raises a warning.",
   ),
 });
 
