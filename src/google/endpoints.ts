@@ -18,20 +18,24 @@ export interface Endpoints {
 
 /**
  * Where the APIs are: at Google, or where the environment variables say that Terraform's google provider reads, so that
- * Terraform and Quorate always speak to the same cloud.
+ * Terraform and Quorate always speak to the same cloud. If Compute Engine is a local cloud's, so is every API without a
+ * variable: a shell that an earlier release has set up lacks the variables of newer APIs.
  */
 export function endpoints(env: Readonly<Record<string, string | undefined>>): Endpoints {
+  const compute = env["GOOGLE_COMPUTE_CUSTOM_ENDPOINT"] ?? "https://compute.googleapis.com/compute/v1/";
+  const local = /^(http:\/\/127\.0\.0\.1:\d+)\/compute\/v1\/$/.exec(compute)?.[1];
+  const origin = (api: string): string => local ?? `https://${api}.googleapis.com`;
   const storage =
     env["GOOGLE_BACKEND_STORAGE_CUSTOM_ENDPOINT"] ??
     env["GOOGLE_STORAGE_CUSTOM_ENDPOINT"] ??
-    "https://storage.googleapis.com/storage/v1/";
+    `${origin("storage")}/storage/v1/`;
   return {
-    compute: env["GOOGLE_COMPUTE_CUSTOM_ENDPOINT"] ?? "https://compute.googleapis.com/compute/v1/",
+    compute,
     storage,
     storageRoot: new URL("/", storage).href,
-    iam: env["GOOGLE_IAM_CUSTOM_ENDPOINT"] ?? "https://iam.googleapis.com/",
-    secretManager: env["GOOGLE_SECRET_MANAGER_CUSTOM_ENDPOINT"] ?? "https://secretmanager.googleapis.com/v1/",
-    resourceManager: env["GOOGLE_RESOURCE_MANAGER_CUSTOM_ENDPOINT"] ?? "https://cloudresourcemanager.googleapis.com/",
-    serviceUsage: env["GOOGLE_SERVICE_USAGE_CUSTOM_ENDPOINT"] ?? "https://serviceusage.googleapis.com/v1/",
+    iam: env["GOOGLE_IAM_CUSTOM_ENDPOINT"] ?? `${origin("iam")}/`,
+    secretManager: env["GOOGLE_SECRET_MANAGER_CUSTOM_ENDPOINT"] ?? `${origin("secretmanager")}/v1/`,
+    resourceManager: env["GOOGLE_RESOURCE_MANAGER_CUSTOM_ENDPOINT"] ?? `${origin("cloudresourcemanager")}/`,
+    serviceUsage: env["GOOGLE_SERVICE_USAGE_CUSTOM_ENDPOINT"] ?? `${origin("serviceusage")}/v1/`,
   };
 }
