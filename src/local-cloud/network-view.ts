@@ -157,7 +157,7 @@ function watchedOf(store: Store): readonly Watched[] {
 
 function firewallOf(store: Store): readonly FirewallRule[] {
   const projects = new Set(store.instances.values().map(({ key }) => placeOf(key).project));
-  const given = [...projects].flatMap((project) => defaultRules({ project, scope: "global" }));
+  const given = [...projects].flatMap((project) => defaultRules({ project, scope: "global" }, store));
   return [...given, ...store.firewalls.values()]
     .filter((rule) => rule.direction === "INGRESS" && !rule.disabled)
     .flatMap((rule) =>

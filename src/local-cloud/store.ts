@@ -12,6 +12,7 @@ import type { Firewall } from "./compute/network/firewall.ts";
 import type { Router } from "./compute/network/router.ts";
 import type { Subnetwork } from "./compute/network/subnetwork.ts";
 import type { Operation } from "./compute/operation.ts";
+import type { Resource } from "./compute/resource.ts";
 import type { Fault } from "./faults/fault.ts";
 import type { AccessToken, IdentityProvider } from "./identity/identity-provider.ts";
 import type { Policy } from "./identity/policy.ts";
@@ -35,6 +36,7 @@ export class Store extends Tables {
   readonly instanceGroups = this.table<InstanceGroup>();
   readonly instanceGroupManagers = this.table<InstanceGroupManager>();
   readonly instanceTemplates = this.table<InstanceTemplate>();
+  readonly networks = this.table<Resource>();
   readonly routers = this.table<Router>();
   readonly subnetworks = this.table<Subnetwork>();
   readonly targetPools = this.table<TargetPool>();

@@ -63,7 +63,7 @@ function linesOf(markdown: string): readonly string[] {
     const { client } = local;
     const enable = (serviceIds: readonly string[]) => client.create(`${project}/services:batchEnable`, { serviceIds });
     await enable(["cloudresourcemanager.googleapis.com"]);
-    for (const name of ["compute.disableGuestAttributesAccess"])
+    for (const name of ["compute.disableGuestAttributesAccess", "compute.skipDefaultNetworkCreation"])
       await client.create(`${project}:setOrgPolicy`, {
         policy: { constraint: `constraints/${name}`, booleanPolicy: { enforced: true } },
       });
@@ -82,14 +82,19 @@ function linesOf(markdown: string): readonly string[] {
     const output = await run([
       ...setUp,
       // The remedies include a NAT, which would be in the way of the cluster's own.
-      `sed -i.old 's/^  network:$/&\\n    egress: existingNat/' clusters/prod.yaml`,
+      `awk '1; /^  network:$/ { print "    egress: existingNat" }' clusters/prod.yaml >new && mv new clusters/prod.yaml`,
       "! quorate doctor clusters/prod.yaml",
       "echo REMEDIES",
-      ...linesOf(remedies).filter((line) => !line.includes("networks create")),
+      ...linesOf(remedies),
       "quorate doctor clusters/prod.yaml",
     ]);
     const [before, after] = output.split("REMEDIES");
-    for (const finding of ["access lists", "retention policy", "disableGuestAttributesAccess"])
+    for (const finding of [
+      "default does not exist",
+      "access lists",
+      "retention policy",
+      "disableGuestAttributesAccess",
+    ])
       expect(before).toContain(finding);
     expect(after).toMatch(/^e2-standard-4 +europe-west1-b +4 +16\.00/m);
     expect(after).toMatch(/^e2-standard-4 +europe-west1-c /m);

@@ -17,7 +17,7 @@ export interface Collection<T extends Resource> {
   readonly level: "global" | "regions" | "zones";
   readonly table: (store: Store) => Table<T>;
   /** What a place has of this kind without anybody creating it. The local cloud cannot change or delete it. */
-  readonly given?: (place: Place) => readonly T[];
+  readonly given?: (place: Place, store: Store) => readonly T[];
   readonly create: (write: Write, body: unknown) => T;
   /** What GET answers, beside what every resource has. */
   readonly view?: (store: Store, resource: T) => Json;

@@ -12,6 +12,7 @@ import { instanceTemplates } from "./instances/instance-templates.ts";
 import { instances } from "./instances/instances.ts";
 import { addresses } from "./network/addresses.ts";
 import { firewalls } from "./network/firewalls.ts";
+import { networks } from "./network/networks.ts";
 import { routers } from "./network/routers.ts";
 import { subnetworks } from "./network/subnetworks.ts";
 import type { Resource } from "./resource.ts";
@@ -35,6 +36,7 @@ export const collections: readonly AnyCollection[] = Object.values({
   instanceGroups,
   instanceGroupManagers,
   instanceTemplates,
+  networks,
   routers,
   subnetworks,
   targetPools,

@@ -6,7 +6,6 @@ import { type ComputePath, parseComputePath } from "./compute-request.ts";
 import { filtered } from "./filter.ts";
 import { imageFamilyView, imageView } from "./instances/image.ts";
 import { machineTypeList, machineTypeView } from "./instances/machine-type.ts";
-import { networkView } from "./network/network.ts";
 import { regionQuotas } from "./quotas.ts";
 import { regionNames, zonesOf } from "./region.ts";
 import { baseView, keyOf, lastPart, link, type Resource, regionOf } from "./resource.ts";
@@ -91,7 +90,7 @@ function resourcesIn(
   { place }: Pick<ComputePath, "place">,
   collection: AnyCollection,
 ): readonly Resource[] {
-  return [...(collection.given?.(place) ?? []), ...collection.table(store).values()];
+  return [...(collection.given?.(place, store) ?? []), ...collection.table(store).values()];
 }
 
 /** What every project has without anybody creating it. */
@@ -108,7 +107,6 @@ function readGiven(
   if (collectionName === "" && place.scope !== "global") return placeView(store, at);
   if (collectionName === "machineTypes" && name === undefined) return machineTypeList(place, query["filter"]);
   if (name !== undefined && verb === undefined) {
-    if (collectionName === "networks") return networkView(store, key);
     if (collectionName === "images") return imageView(place.project, name);
     if (collectionName === "machineTypes") return machineTypeView(place, name);
     if (collectionName === "diskTypes") return { kind: "compute#diskType", name, selfLink: link(key) };

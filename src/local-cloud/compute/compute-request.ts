@@ -9,7 +9,7 @@ export interface ComputePath {
   readonly place: Place;
   /** Such as `instances`; empty for the region or zone itself. */
   readonly collectionName: string;
-  /** Not there for collections that are answered apart, such as networks and operations. */
+  /** Not there for collections that are answered apart, such as images and operations. */
   readonly collection: AnyCollection | undefined;
   readonly name: string | undefined;
   /** What follows the name: an action or a question. */

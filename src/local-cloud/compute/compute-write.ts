@@ -24,7 +24,7 @@ function insert(write: Write, call: ComputeCall, at: ComputePath): Effect {
   const table = collection.table(write.store);
   // Asked first: what belongs to the resource, such as an instance's boot disk, would be said to exist instead.
   const key = keyOf(at.place, collection.name, String(Object(call.body)["name"]));
-  const isGiven = collection.given?.(at.place).some((given) => given.key === key) === true;
+  const isGiven = collection.given?.(at.place, write.store).some((given) => given.key === key) === true;
   if (isGiven || table.get(key) !== undefined) throw alreadyExists(key);
   const resource: Resource = collection.create(write, call.body);
   table.set(resource.key, resource);
@@ -38,7 +38,8 @@ function change(write: Write, call: ComputeCall, at: ComputePath, name: string):
   const table = collection.table(write.store);
   const byId = table.values().find((each: Resource) => isById(each, at));
   const key = byId?.key ?? keyOf(write.place, collection.name, name);
-  if (collection.given?.(write.place).some((given) => given.key === key)) throw notImplemented(call.method, call.path);
+  if (collection.given?.(write.place, write.store).some((given) => given.key === key))
+    throw notImplemented(call.method, call.path);
   const resource: Resource | undefined = table.get(key);
   if (resource === undefined) throw notFound(key);
   if (work === "delete") {

@@ -106,6 +106,7 @@ export const computeMethods = {
   "compute.machineTypes.get": ["compute.machineTypes.get"],
   "compute.machineTypes.list": ["compute.machineTypes.list"],
   "compute.networks.get": ["compute.networks.get"],
+  "compute.networks.insert": ["compute.networks.create"],
   "compute.projects.get": ["compute.projects.get"],
   "compute.regionBackendServices.delete": ["compute.regionBackendServices.delete"],
   "compute.regionBackendServices.get": ["compute.regionBackendServices.get"],

@@ -4,7 +4,11 @@ import { parseBody } from "../compute/resource.ts";
 import type { Store } from "../store.ts";
 import { type OrganizationPolicy, policyBody } from "./organization-policy.ts";
 
-const obeyed = ["constraints/compute.disableGuestAttributesAccess", "constraints/iam.disableServiceAccountCreation"];
+const obeyed = [
+  "constraints/compute.disableGuestAttributesAccess",
+  "constraints/compute.skipDefaultNetworkCreation",
+  "constraints/iam.disableServiceAccountCreation",
+];
 
 /** Whether a constraint that is on or off is on in a project. */
 export function isEnforced(store: Store, project: string, constraint: string): boolean {

@@ -1,6 +1,7 @@
 import { CloudError } from "../cloud-error.ts";
 import { projectNumber } from "../identity/project-number.ts";
 import type { Store } from "../store.ts";
+import { isEnforced } from "./organization-policies.ts";
 
 /** What the local cloud answers, and what is on in every project. */
 const initial = ["cloudapis", "logging", "monitoring", "servicemanagement", "serviceusage", "storage", "storage-api"];
@@ -41,8 +42,10 @@ export function enableServices(store: Store, project: string, names: readonly st
   store.services.set(project, [...(store.services.get(project) ?? []), ...names]);
 }
 
-/** Gives Compute Engine's default service account the role Editor, as Google does when the API is first enabled. */
+/** Does what Google does when Compute Engine is first enabled: makes the network, and its default service account an Editor. */
 function setUpCompute(store: Store, project: string): void {
+  if (isEnforced(store, project, "compute.skipDefaultNetworkCreation"))
+    store.projects.set(project, { ...store.projects.get(project), skippedNetwork: true });
   const { bindings = [] } = store.policies.get(`projects/${project}`) ?? {};
   const members = [`serviceAccount:${projectNumber}-compute@developer.gserviceaccount.com`];
   store.policies.set(`projects/${project}`, { bindings: [...bindings, { role: "roles/editor", members }] });

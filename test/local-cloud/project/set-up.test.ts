@@ -1,5 +1,5 @@
 import { expect, test } from "@jest/globals";
-import { eachTest } from "../../kit/local-cloud/client.ts";
+import { eachTest, instanceBody, region, zoneB } from "../../kit/local-cloud/client.ts";
 
 // test/gcloud has the real gcloud make these calls. Here are the refusals.
 const local = eachTest(() => ({ newProjects: true }));
@@ -62,4 +62,25 @@ test("a bucket and its policy take only the fields that Google documents", async
   const bucket = "/storage/v1/b/acme-state";
   expect(await client.call("PATCH", bucket, { versions: true })).toMatchObject({ status: 400 });
   expect(await client.call("PUT", `${bucket}/iam`, { grants: [] })).toMatchObject({ status: 400 });
+});
+
+test("a project that skips the default network has none until it is created, and then no firewall rules", async () => {
+  const { client } = local;
+  const enableApi = (api: string) => client.create(`/v1/projects/acme/services/${api}.googleapis.com:enable`, {});
+  const policy = { constraint: "constraints/compute.skipDefaultNetworkCreation", booleanPolicy: { enforced: true } };
+  await enableApi("cloudresourcemanager");
+  await client.create("/v1/projects/acme:setOrgPolicy", { policy });
+  await enableApi("compute");
+  const global = "/compute/v1/projects/acme/global";
+  const users = async () => [
+    (await client.post(`${zoneB}/instances`, instanceBody("a"))).status,
+    (await client.post(`${region}/routers`, { name: "a", network: "global/networks/default" })).status,
+  ];
+  expect(await users()).toEqual([404, 404]);
+  const create = (name: string) => client.post(`${global}/networks`, { name, autoCreateSubnetworks: true });
+  expect(await create("other")).toMatchObject({ status: 501 });
+  expect(await create("default")).toMatchObject({ status: 200 });
+  expect(await create("default")).toMatchObject({ status: 409 });
+  expect(await users()).toEqual([200, 200]);
+  expect((await client.get(`${global}/firewalls`)).body.items).toEqual([]);
 });

@@ -3,7 +3,7 @@ import { CloudError, inUse, invalid, notFound } from "../../cloud-error.ts";
 import type { Store } from "../../store.ts";
 import type { Collection } from "../collection.ts";
 import { groupUsers, loadBalancedGroups } from "../in-use.ts";
-import { requireNetwork } from "../network/network.ts";
+import { findNetwork } from "../network/network.ts";
 import { fingerprint, link, parseBody, placeOf, referenceKey } from "../resource.ts";
 import { identify, type Write } from "../write.ts";
 import { groupBody, type InstanceGroup, namedPorts } from "./instance-group.ts";
@@ -19,7 +19,7 @@ export const instanceGroups: Collection<InstanceGroup> = {
   create: (write, body) => {
     const request = parseBody(groupBody, body);
     const wanted = request.network && referenceKey("resource.network", request.network, write.place.project);
-    const network = wanted ? link(requireNetwork(wanted)) : undefined;
+    const network = wanted ? link(findNetwork(write.store, wanted)) : undefined;
     return { ...request, ...identify(write, "instanceGroups", request.name), network, instances: [] };
   },
   view: (store, group) => {

@@ -1,9 +1,10 @@
 import type * as z from "zod";
+import type { Store } from "../../store.ts";
 import type { Collection } from "../collection.ts";
 import { keyOf, link, type Place, parseBody, referenceKey } from "../resource.ts";
 import { identify, requested, type Write } from "../write.ts";
 import { type Firewall, firewallBody } from "./firewall.ts";
-import { networkCreated, requireNetwork } from "./network.ts";
+import { beganWithNetwork, findNetwork, networkCreated } from "./network.ts";
 
 export const firewalls: Collection<Firewall> = {
   name: "firewalls",
@@ -23,8 +24,9 @@ export const firewalls: Collection<Firewall> = {
   },
 };
 
-/** The rules that the network `default` comes with. They let in more than most people think. */
-export function defaultRules(place: Place): readonly Firewall[] {
+/** The rules that Google makes with the network `default`. They let in more than most people think. */
+export function defaultRules(place: Place, store: Store): readonly Firewall[] {
+  if (!beganWithNetwork(store, place.project)) return [];
   const rule = (
     name: string,
     number: number,
@@ -55,7 +57,7 @@ export function defaultRules(place: Place): readonly Firewall[] {
 
 function parsed(write: Write, body: unknown): z.output<typeof firewallBody> {
   const request = parseBody(firewallBody, body);
-  const network = requireNetwork(referenceKey("resource.network", request.network, write.place.project));
+  const network = findNetwork(write.store, referenceKey("resource.network", request.network, write.place.project));
   const anywhere = request.direction === "INGRESS" && !request.sourceRanges?.length && !request.sourceTags?.length;
   return { ...request, network, ...(anywhere ? { sourceRanges: ["0.0.0.0/0"] } : {}) };
 }

@@ -5,7 +5,7 @@ import type { Collection } from "../collection.ts";
 import { externalIpUsers } from "../in-use.ts";
 import { link, parseBody, placeOf, type Resource, referenceKey } from "../resource.ts";
 import { identify, requested, type Write } from "../write.ts";
-import { requireNetwork } from "./network.ts";
+import { findNetwork } from "./network.ts";
 import { type Nat, type natBody, type Router, routerBody } from "./router.ts";
 import type { Subnetwork } from "./subnetwork.ts";
 import { requireSubnetwork } from "./subnetworks.ts";
@@ -38,7 +38,7 @@ export const routers: Collection<Router> = {
 
 function routerFrom(write: Write, identity: Resource, request: z.output<typeof routerBody>): Router {
   const { name: _name, network, nats, region: _region, ...fields } = request;
-  const key = requireNetwork(referenceKey("resource.network", network, write.place.project));
+  const key = findNetwork(write.store, referenceKey("resource.network", network, write.place.project));
   const router = { ...identity, network: key, fields, nats: nats.map((nat) => natFrom(write, identity.key, nat)) };
   refuseSecondNat(write.store, router);
   return router;

@@ -6,7 +6,7 @@ import { subnetworkUsers } from "../in-use.ts";
 import { automaticRange, regionNames } from "../region.ts";
 import { fingerprint, keyOf, link, type Place, parseBody, placeOf, referenceKey, regionOf } from "../resource.ts";
 import { identify } from "../write.ts";
-import { networkCreated, requireNetwork } from "./network.ts";
+import { findNetwork, hasDefaultNetwork, networkCreated } from "./network.ts";
 import { type Subnetwork, subnetworkBody } from "./subnetwork.ts";
 
 /** Where networks of the automatic mode make their subnetworks, now and in regions to come. */
@@ -17,10 +17,10 @@ export const subnetworks: Collection<Subnetwork> = {
   kind: "compute#subnetwork",
   level: "regions",
   table: (store) => store.subnetworks,
-  given: (place) => (regionNames().includes(regionOf(place)) ? [automatic(place)] : []),
+  given: automaticIn,
   create: (write, body) => {
     const request = parseBody(subnetworkBody, body);
-    const network = requireNetwork(referenceKey("resource.network", request.network, write.place.project));
+    const network = findNetwork(write.store, referenceKey("resource.network", request.network, write.place.project));
     const refused = (why: string) => invalid("resource.ipCidrRange", request.ipCidrRange, why);
     const range = parseCidr(request.ipCidrRange);
     if (range === undefined || range.first % range.size !== 0) throw refused("Must be a valid CIDR range.");
@@ -49,8 +49,7 @@ export const subnetworks: Collection<Subnetwork> = {
 /** The subnetwork at `key`; 404 where there is none. */
 export function requireSubnetwork(store: Store, key: string): Subnetwork {
   const made = store.subnetworks.get(key);
-  const place = placeOf(key);
-  const [given] = regionNames().includes(regionOf(place)) ? [automatic(place)] : [];
+  const [given] = automaticIn(placeOf(key), store);
   const found = made ?? (given?.key === key ? given : undefined);
   if (found === undefined) throw notFound(key);
   return found;
@@ -82,6 +81,10 @@ function rangeOf({ ipCidrRange }: Pick<Subnetwork, "ipCidrRange">): Cidr {
   const range = parseCidr(ipCidrRange);
   if (range === undefined) throw new Error(`the subnetwork has no range: ${ipCidrRange}`);
   return range;
+}
+
+function automaticIn(place: Place, store: Store): readonly Subnetwork[] {
+  return regionNames().includes(regionOf(place)) && hasDefaultNetwork(store, place.project) ? [automatic(place)] : [];
 }
 
 function automatic(place: Place): Subnetwork {
