@@ -51,7 +51,7 @@ export async function unwrap(path: string, env: NodeJS.ProcessEnv): Promise<stri
   throw new TerraformError(
     "missing-binary",
     `${path} is a wrapper script, and the program that it runs (${real}) is not in the same folder.`,
-    "Set `terraform_wrapper: false` on hashicorp/setup-terraform (`tofu_wrapper: false` on opentofu/setup-opentofu), or name the program in QUORATE_TERRAFORM.",
+    "Set `terraform_wrapper: false` on hashicorp/setup-terraform (`tofu_wrapper: false` on opentofu/setup-opentofu), or set QUORATE_TERRAFORM to its path.",
   );
 }
 
@@ -67,9 +67,9 @@ async function locate(env: NodeJS.ProcessEnv): Promise<string> {
   throw new TerraformError(
     "missing-binary",
     wanted
-      ? `QUORATE_TERRAFORM names ${wanted}, which is not a program.`
+      ? `QUORATE_TERRAFORM names ${wanted}, which is not an executable.`
       : "Neither terraform nor tofu is on the PATH.",
-    "Install Terraform (https://developer.hashicorp.com/terraform/install) or OpenTofu, or name the program in QUORATE_TERRAFORM.",
+    "Install Terraform (https://developer.hashicorp.com/terraform/install) or OpenTofu, or set QUORATE_TERRAFORM to its path.",
   );
 }
 
@@ -87,7 +87,7 @@ async function versionOf(path: string, env: NodeJS.ProcessEnv): Promise<string> 
     throw new TerraformError(
       "missing-binary",
       `${path} is neither Terraform nor OpenTofu: ${cause instanceof Error ? cause.message : String(cause)}`,
-      "Run it by hand with `version -json`, or name another program in QUORATE_TERRAFORM.",
+      "Run it by hand with `version -json`, or set QUORATE_TERRAFORM to another executable.",
       { cause },
     );
   }

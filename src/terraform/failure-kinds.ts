@@ -50,12 +50,12 @@ export const KINDS: readonly Kind[] = [
   {
     code: "unsupported-format",
     remedy:
-      "A newer google provider wrote the state: give terraform.googleProviderVersion in the cluster file at least its version.",
+      "A newer google provider wrote the state: set terraform.googleProviderVersion in the cluster file to that version or later.",
     matches: (diagnostic) => /was created by a newer provider version/.test(textOf(diagnostic)),
   },
   {
     code: "unpinned-provider",
-    remedy: `Compare ${hashesVariable} with the hashes that \`terraform providers lock\` writes for this version and platform. If they agree, do not use the place that the provider came from.`,
+    remedy: `Compare ${hashesVariable} with the hashes that \`terraform providers lock\` writes for this version and platform. If they match, do not trust the source of the provider download.`,
     matches: ({ detail }) => /any\s+of\s+the\s+checksums\s+previously\s+recorded/.test(detail),
   },
   {
@@ -101,7 +101,7 @@ export const KINDS: readonly Kind[] = [
   {
     code: "second-nat",
     remedy:
-      "A subnetwork has one NAT. To use the one that is there, choose `existingNat` for the network in the cluster file, and allow its addresses to reach the endpoint. Otherwise give the cluster another subnetwork. Then run the same command again.",
+      "A subnetwork can have only one NAT. To use the existing one, choose `existingNat` for the network in the cluster file, and allow its addresses to reach the endpoint. Otherwise give the cluster another subnetwork. Then run the same command again.",
     matches: (diagnostic) =>
       /already configured (?:with \w+ )?for Nat|Can not create new Nats/i.test(textOf(diagnostic)),
   },
@@ -128,12 +128,13 @@ export const KINDS: readonly Kind[] = [
   {
     code: "already-exists",
     remedy:
-      "Run the same command again: it takes in what an interrupted run has created. If the error stays, the identity that runs this command may not read the resource: let it, or remove the resource if it is not this cluster's.",
+      "Run the same command again: it imports what an interrupted run created. If the error persists, the identity that runs this command cannot read the resource: grant it access, or delete the resource if it is not this cluster's.",
     matches: (diagnostic) => /\balready exists?\b|alreadyExists/i.test(textOf(diagnostic)),
   },
   {
     code: "unavailable",
-    remedy: "Run the same command again: it continues from here. If it stays so, see https://status.cloud.google.com.",
+    remedy:
+      "Run the same command again: it continues from here. If the error persists, see https://status.cloud.google.com.",
     matches: (diagnostic) => UNAVAILABLE.test(textOf(diagnostic)),
   },
 ];

@@ -64,7 +64,7 @@ function check(planned: PlannedChange, reviewed: ReviewedChange | undefined): Vi
   const whole = (what: string): Violation[] => [{ address: planned.address, path: null, what }];
   const actions = planned.actions.join("+");
   if (planned.mode === "data" && ["read", "no-op"].includes(actions)) return [];
-  if (planned.deposed !== null) return whole(`has an object left over from a replacement, which ${words(actions)}`);
+  if (planned.deposed !== null) return whole(`has a deposed object, which ${words(actions)}`);
   if (planned.previousAddress !== null)
     return whole(`would replace ${planned.previousAddress}, but the reviewed step does not replace it`);
   const review = reviewed?.actions.join("+");

@@ -56,8 +56,8 @@ export function parsePlan(text: string): TerraformPlan {
   if (formatVersion.split(".")[0] !== FORMAT_MAJOR) {
     throw new TerraformError(
       "unsupported-format",
-      `Terraform's plan has JSON format ${formatVersion || "unknown"}; only ${FORMAT_MAJOR}.x is known.`,
-      "Use a release of this program that knows this Terraform version.",
+      `Terraform's plan has JSON format ${formatVersion || "unknown"}; only ${FORMAT_MAJOR}.x is supported.`,
+      "Use a release of Quorate that supports this Terraform version.",
     );
   }
   return {

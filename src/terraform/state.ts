@@ -69,8 +69,8 @@ export function parseStateFile(text: string): JsonRecord {
   if (state["version"] === STATE_FORMAT) return state;
   throw new TerraformError(
     "unsupported-format",
-    `The Terraform state has format ${JSON.stringify(state["version"] ?? null)}; only ${STATE_FORMAT} is known.`,
-    "Use a release of this program that knows the Terraform version which wrote the state.",
+    `The Terraform state has format ${JSON.stringify(state["version"] ?? null)}; only ${STATE_FORMAT} is supported.`,
+    "Use a release of Quorate that supports the Terraform version which wrote the state.",
   );
 }
 

@@ -37,7 +37,7 @@ export const problems: readonly Problem[] = [
   {
     what: "an API is off",
     changes: { apis: { value: ["compute.googleapis.com"] } },
-    says: /off: cloudresourcemanager, iam, secretmanager, storage/,
+    says: /disabled: cloudresourcemanager, iam, secretmanager, storage/,
     mend: ["services enable cloudresourcemanager.googleapis.com iam.googleapis.com"],
   },
   {
@@ -87,7 +87,7 @@ export const problems: readonly Problem[] = [
   {
     what: "the bucket has access lists",
     changes: { bucket: { value: { ...settings, uniformAccess: false } } },
-    says: /access lists/,
+    says: /uniform bucket-level access/,
     mend: ["storage buckets update gs://acme-quorate --uniform-bucket-level-access"],
   },
   {
@@ -99,7 +99,7 @@ export const problems: readonly Problem[] = [
   {
     what: "E5: the bucket keeps old locks",
     changes: { bucket: { value: { ...settings, lifecycle: [] } } },
-    says: /every old version of the locks/,
+    says: /no lifecycle rule/,
     mend: ["storage buckets update gs://acme-quorate --versioning --lifecycle-file"],
   },
   {

@@ -275,7 +275,7 @@ const refused: [string, PlannedChange, ReviewedChange[], RegExp][] = [
     /would be replaced/,
   ],
   ["an update of what should be created, by what it does not name", realUpdate, [create], /metadata\.m changed/],
-  ["a deposed object", planned({ actions: ["delete"], deposed: "1a2b" }), [remove], /left over from a replacement/],
+  ["a deposed object", planned({ actions: ["delete"], deposed: "1a2b" }), [remove], /deposed object/],
   ["a renamed resource", planned({ previousAddress: "x.y" }), [], /would replace x\.y/],
   ["a resource that is forgotten", planned({ actions: ["forget"] }), [remove], /would undergo forget/],
 ];

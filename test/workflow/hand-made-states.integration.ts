@@ -78,7 +78,7 @@ describe("R7, R11: states that somebody has made by hand", () => {
     [
       "a state of a newer format",
       (state) => Object.assign(state, { version: 5 }),
-      /format 5[\s\S]*a release of this program/,
+      /format 5[\s\S]*a release of Quorate/,
     ],
   ])(
     "%s: an apply says what it is, and changes nothing",

@@ -13,7 +13,7 @@ export function apis({ spec, workflow }: Subject, { apis }: Answers): readonly F
   const command = (names: readonly string[]) => [enableApis(spec.project, names)];
   if ("refused" in apis) return [unknown(subject, apis.refused, command(needed))];
   const off = needed.filter((name) => !apis.value.includes(name));
-  if (off.length === 0) return [ok(subject, `all ${needed.length} are on`)];
+  if (off.length === 0) return [ok(subject, `all ${needed.length} are enabled`)];
   const names = off.map((name) => name.replace(".googleapis.com", "")).join(", ");
-  return [missing(subject, `off: ${names}. After the command it takes some minutes until they answer`, command(off))];
+  return [missing(subject, `disabled: ${names}. Enabling them takes a few minutes`, command(off))];
 }

@@ -40,11 +40,11 @@ function faults(name: string, settings: BucketSettings): readonly Finding[] {
   return [
     ...(uniformAccess
       ? []
-      : [missing(about, `gs://${name} has access lists for single objects`, [setUniformAccess(name)])]),
+      : [missing(about, `gs://${name} does not have uniform bucket-level access`, [setUniformAccess(name)])]),
     ...(retentionSeconds === null
       ? []
       : [
-          missing(about, `gs://${name} has a retention policy, so neither locks nor the state can be written twice`, [
+          missing(about, `gs://${name} has a retention policy, so locks and the state cannot be overwritten`, [
             clearRetention(name),
           ]),
         ]),
@@ -53,7 +53,9 @@ function faults(name: string, settings: BucketSettings): readonly Finding[] {
       : [
           missing(
             about,
-            versioning ? `gs://${name} keeps every old version of the locks` : `gs://${name} keeps no old states`,
+            versioning
+              ? `gs://${name} has no lifecycle rule that deletes old versions of the locks`
+              : `gs://${name} does not have object versioning`,
             [keepVersions(name, forgets ? lifecycle : [...lifecycle, forgetLocks])],
           ),
         ]),

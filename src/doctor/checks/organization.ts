@@ -26,12 +26,12 @@ export function organization({ spec }: Subject, { policies }: Answers): readonly
           ]),
     );
   }
-  return findings.length > 0 ? findings : [ok(about, "none is in the way")];
+  return findings.length > 0 ? findings : [ok(about, "none blocks the cluster")];
 }
 
 function sentence(name: string, { stops, instead }: Constraint): string {
   const otherwise = instead === undefined ? "" : `, or ${instead}`;
-  return `${name} is in force, so ${stops}. Ask an organization administrator to run these commands${otherwise}`;
+  return `${name} is enforced, so ${stops}. Ask an organization administrator to run these commands${otherwise}`;
 }
 
 /** The policy allows groups of values, such as all locations of a continent, and only Google knows what is in them. */

@@ -98,7 +98,7 @@ import { curl, fields, untilReady, webServer } from "./reach.ts";
     "C3: without grants they are off and said to be, and Nodes know their instances all the same",
     async () => {
       expect(applied).toContain("Q117");
-      expect(await status()).toContain("persistent-disk is not ready: it is off");
+      expect(await status()).toContain("persistent-disk is not ready: disabled until");
       expect(await fields(lab, "metadata.name", "daemonsets", "--namespace=kube-system")).toEqual([
         "coredns-replica",
         "kube-proxy",
