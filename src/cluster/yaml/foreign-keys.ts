@@ -35,6 +35,8 @@ const spellings: readonly Spelling[] = [
   { key: "project", others: "projectId" },
   { key: "network", others: "networking clusterNetwork" },
   { key: "subnetwork", others: "subnet" },
+  { key: "podCidr", others: "pods podSubnet podNetworkCidr clusterCidr clusterIpv4Cidr" },
+  { key: "serviceCidr", others: "services serviceSubnet serviceClusterIpRange servicesIpv4Cidr" },
   { key: "allowedCidrs", others: "authorizedNetworks masterAuthorizedNetworks kubernetesApiAccess sourceRanges" },
   { key: "apiServer", others: "kubeApiServer" },
   { key: "extraArgs", others: "args flags" },

@@ -18,6 +18,7 @@ test.each<[string, string, string[]]>([
   ["bounds beside the size", pool("name: a, size: 1, maxSize: 3"), ["Q010 .*Write autoscale: "]],
   ["bounds", pool("name: a, autoscale: { min: 1, maxNodeCount: 3 }"), ["Q010 .*Write max instead"]],
   ["a taint as a mapping", pool("name: a, size: 1, taints: [{ key: a }]"), ["Q012 .*KEY=VALUE:EFFECT"]],
+  ["kubeadm's range", spec("network: { podSubnet: 10.0.0.0/16 }"), ["Q010 .*Write podCidr instead"]],
   ["a list as an argument", apiServer("extraArgs: { feature-gates: [A, B] }"), ["Q012 .*with commas"]],
   ["profiling", apiServer('extraArgs: { profiling: "false" }'), ["Q128 .*false already"]],
   ["anonymous-auth", apiServer('extraArgs: { anonymous-auth: "false" }'), ["Q128 .*only /livez"]],
