@@ -1,3 +1,4 @@
+import { hasGpus } from "../cluster/file/machine-series.ts";
 import { printClusterMetadata } from "../topology/cluster-metadata.ts";
 import { enrolled, type Fleet, fleetOfOrphan, fleetsOf, serving } from "../topology/fleet.ts";
 import { withoutKeys } from "../topology/later-keys.ts";
@@ -17,6 +18,7 @@ import { literal } from "./cdktf/literal.ts";
 import type { EndpointResources } from "./endpoint/endpoint-resources.ts";
 import type { Identity } from "./identity.ts";
 import { reserveAddress } from "./reserved-address.ts";
+import { stopsForMaintenance } from "./scheduling.ts";
 
 export interface ClusterInstanceProps {
   readonly topology: Topology;
@@ -143,6 +145,7 @@ export class ClusterInstance extends Construct {
           },
         ],
         serviceAccount: { email: sort.account(identity).email, scopes: ["cloud-platform"] },
+        ...(hasGpus(instance.machineType) && { scheduling: stopsForMaintenance }),
         shieldedInstanceConfig: { enableSecureBoot: true, enableVtpm: true, enableIntegrityMonitoring: true },
         metadata: withoutKeys(metadata, instance.lacks ?? []),
         // The family's newest image is for new instances; a newer one must never replace those that run.

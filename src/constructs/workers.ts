@@ -1,3 +1,4 @@
+import { hasGpus } from "../cluster/file/machine-series.ts";
 import { accountEmail } from "../cluster/file/names.ts";
 import { printClusterMetadata } from "../topology/cluster-metadata.ts";
 import { gceName, logicalId, metadataKey } from "../topology/names.ts";
@@ -17,6 +18,7 @@ import {
 import { identify } from "./cdktf/identify.ts";
 import { kubeEnv } from "./kube-env.ts";
 import { healthPort, nodeHealthCheck } from "./node-health.ts";
+import { stopsForMaintenance } from "./scheduling.ts";
 import type { StartupScripts } from "./startup-scripts.ts";
 
 export interface WorkersProps {
@@ -114,6 +116,9 @@ class WorkerPool extends Construct {
     const { name: cluster, network } = settings;
     this.account = pool.serviceAccount;
     const email = this.account ? accountEmail(this.account, settings.project) : admission.account.email;
+    const gpus = hasGpus(pool.machineType);
+    // Templates with GPUs may exist without these settings.
+    const ofGpus = gpus ? ["scheduling", "shielded_instance_config"] : [];
     this.template = identify(
       logicalId.pool(pool.name),
       new ComputeInstanceTemplate(this, "template", {
@@ -135,8 +140,9 @@ class WorkerPool extends Construct {
         ],
         networkInterface: [{ network: network.name, subnetwork: network.subnetwork }],
         serviceAccount: { email, scopes: ["cloud-platform"] },
-        ...(pool.spot ? { scheduling: spot } : {}),
-        shieldedInstanceConfig: { enableSecureBoot: true, enableVtpm: true, enableIntegrityMonitoring: true },
+        ...(pool.spot ? { scheduling: spot } : gpus && { scheduling: stopsForMaintenance }),
+        // With Secure Boot, the kernel refuses NVIDIA's driver, which is built on the node and not signed.
+        shieldedInstanceConfig: { enableSecureBoot: !gpus, enableVtpm: true, enableIntegrityMonitoring: true },
         metadata: {
           "block-project-ssh-keys": "TRUE",
           [metadataKey.osLogin]: "TRUE",
@@ -155,7 +161,7 @@ class WorkerPool extends Construct {
           [metadataKey.startupScript]: props.scripts.reference(pool.startupScript),
         },
         // The family's newest image is for new templates, and so is what a later release tells nodes.
-        lifecycle: { ignoreChanges: ["disk[0].source_image", "metadata"] },
+        lifecycle: { ignoreChanges: ["disk[0].source_image", "metadata", ...ofGpus] },
       }),
     );
     const healthCheck = pool.autoRepair && admission.healthCheck;

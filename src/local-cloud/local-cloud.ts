@@ -27,6 +27,8 @@ export interface LocalCloudOptions {
   readonly clock?: Clock;
   /** Projects begin as they do at Google, with most APIs off and without a bucket; otherwise they are set up. */
   readonly newProjects?: boolean;
+  /** No quota has a limit. */
+  readonly unlimitedQuotas?: boolean;
   /** Who may call, by access token, and with which permissions. Without it any token may do everything. */
   readonly identities?: Identities;
 }
@@ -67,6 +69,7 @@ export async function startLocalCloud(options: LocalCloudOptions = {}): Promise<
     identities: options.identities ?? null,
   });
   cloud.store.newProjects = options.newProjects ?? false;
+  cloud.store.unlimitedQuotas = options.unlimitedQuotas ?? false;
   const server = await listen(options.port ?? 0, async (request) => {
     const control = await answerControl(cloud, request);
     if (control !== undefined) return control;

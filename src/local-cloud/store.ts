@@ -68,6 +68,8 @@ export class Store extends Tables {
   readonly counters = this.table<number>();
   /** Whether projects begin as they do at Google: with most APIs off, and without the bucket. */
   newProjects = false;
+  /** True if no quota has a limit. */
+  unlimitedQuotas = false;
 
   /** The next number of a sequence that starts with 1. */
   next(counter: "id" | "operation" | "generation" | "external-ip" | "fault"): number {

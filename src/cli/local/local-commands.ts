@@ -15,6 +15,8 @@ export function local(root: Command, screen: Screen, finish: (code: ExitCode) =>
   const port = () =>
     new Option("--port <number>", "port on 127.0.0.1; 0 reuses the last port").default(0).argParser(parseWholeNumber);
   const latency = () => new Option("--latency <ms>", "delay of each API call").default(0).argParser(parseWholeNumber);
+  const unlimitedQuotas = () =>
+    new Option("--unlimited-quotas", "no quota has a limit, so that plans of any size are accepted");
   const newProjects = () =>
     new Option("--new-projects", "projects begin as on Google Cloud: most APIs are off, and there is no bucket");
   commands
@@ -32,6 +34,7 @@ export function local(root: Command, screen: Screen, finish: (code: ExitCode) =>
       ).choices(["simulated", "namespaces", "machines"]),
     )
     .addOption(newProjects())
+    .addOption(unlimitedQuotas())
     .action(async (options: LocalOptions) => finish(await (await import("./local.ts")).startLocal(options, screen)));
   commands
     .command("stop")
@@ -89,6 +92,7 @@ export function local(root: Command, screen: Screen, finish: (code: ExitCode) =>
     .addOption(port())
     .addOption(latency())
     .addOption(newProjects())
+    .addOption(unlimitedQuotas())
     .addOption(new Option("--lab <directory>"))
     .addOption(new Option("--kubernetes <directory>"))
     .addOption(new Option("--image <directory>"))

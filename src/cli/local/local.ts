@@ -29,11 +29,12 @@ export interface LocalOptions {
   readonly driver?: DriverName;
   /** Projects are as new ones at Google, not set up. */
   readonly newProjects?: boolean;
+  readonly unlimitedQuotas?: boolean;
 }
 
 /** `quorate local start`: standard output is for `eval`, everything else goes to standard error. */
 export async function startLocal(
-  { port, latency, driver, newProjects }: LocalOptions,
+  { port, latency, driver, newProjects, unlimitedQuotas }: LocalOptions,
   screen: Screen,
 ): Promise<ExitCode> {
   const running = await findDaemon(localDirectory);
@@ -47,6 +48,7 @@ export async function startLocal(
   const lab = Object.entries(parts ?? {}).flatMap(([name, path]) => (path === undefined ? [] : [`--${name}`, path]));
   const program = [process.execPath, process.argv[1] ?? "", "local", "serve"];
   const command = [...program, "--latency", String(latency), ...lab, ...(newProjects ? ["--new-projects"] : [])];
+  if (unlimitedQuotas) command.push("--unlimited-quotas");
   quorateFolder(".");
   const daemon = await startDaemon({ directory: localDirectory, port, command });
   rememberLab(localDirectory, parts);
@@ -101,14 +103,22 @@ export async function killLocal(instance: string, screen: Screen): Promise<ExitC
 
 /** The background process itself. */
 export async function serveLocal(
-  { port, latency, newProjects = false, lab, kubernetes, image }: LocalOptions & Partial<LabParts>,
+  {
+    port,
+    latency,
+    newProjects = false,
+    unlimitedQuotas = false,
+    lab,
+    kubernetes,
+    image,
+  }: LocalOptions & Partial<LabParts>,
   directory: string,
 ): Promise<ExitCode> {
   const real =
     lab === undefined || kubernetes === undefined
       ? {}
       : { driver: namespaceDriver({ directory, lab, kubernetes, image }), aliasMs };
-  await serveDaemon({ directory, port, latencyMs: latency, newProjects, ...real });
+  await serveDaemon({ directory, port, latencyMs: latency, newProjects, unlimitedQuotas, ...real });
   return new Promise(() => {});
 }
 

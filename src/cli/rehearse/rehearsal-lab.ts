@@ -61,6 +61,7 @@ export class RehearsalLab {
       directory: kept,
       driver: namespaceDriver({ directory: kept, ...parts }),
       aliasMs,
+      unlimitedQuotas: true,
     });
     const pace = parts.image === undefined ? {} : besideMachines;
     const clients = new LabClients({ place, kubernetes: parts.kubernetes, program, directory, ...pace });

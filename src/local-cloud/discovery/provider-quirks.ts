@@ -5,6 +5,7 @@
 const ignored: ReadonlyMap<string, unknown> = new Map<string, unknown>([
   ["enableMeshCaCompatibility", false],
   ["initialNatIps", []],
+  ["instanceTerminationAction", ""],
   ["nodeAffinities", [null]],
   ["replacementMethod", ""],
   ["resourcePolicies", { workloadPolicy: null }],

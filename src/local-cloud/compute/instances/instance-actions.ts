@@ -1,6 +1,7 @@
 import * as z from "zod";
 import { CloudError, conditionNotMet, invalid, notImplemented } from "../../cloud-error.ts";
 import type { Store } from "../../store.ts";
+import { requireRunnable } from "../machine-types.ts";
 import { fingerprint, parseBody } from "../resource.ts";
 import type { Write } from "../write.ts";
 import { type Instance, metadata, type serviceAccounts, tags } from "./instance.ts";
@@ -42,6 +43,7 @@ export function changeMachineType(write: Write, instance: Instance, body: unknow
   requireStopped(instance);
   const request = parseBody(z.looseObject({ machineType: z.string() }), body);
   const machineType = requireMachineType(write.place, request.machineType);
+  requireRunnable("resource", machineType, instance.scheduling);
   requireFittingDisks(write.store, machineType, instance.disks);
   requireSameKind(instance.machineType, machineType);
   return { ...instance, machineType };
@@ -60,7 +62,9 @@ export function changeServiceAccount(write: Write, instance: Instance, body: unk
 
 /** `setScheduling`. */
 export function changeScheduling(_write: Write, instance: Instance, body: unknown): Instance {
-  return { ...instance, scheduling: parseBody(z.looseObject({}), body) };
+  const scheduling = parseBody(z.looseObject({}), body);
+  requireRunnable("resource", instance.machineType, scheduling);
+  return { ...instance, scheduling };
 }
 
 /** `updateShieldedInstanceConfig`; secure boot and vTPM change only while the instance is stopped. */

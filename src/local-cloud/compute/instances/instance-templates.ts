@@ -1,6 +1,7 @@
 import { inUse } from "../../cloud-error.ts";
 import type { Collection } from "../collection.ts";
-import { fingerprint, parseBody } from "../resource.ts";
+import { requireRunnable } from "../machine-types.ts";
+import { fingerprint, lastPart, parseBody } from "../resource.ts";
 import { identify } from "../write.ts";
 import { requireServiceAccounts } from "./instance-actions.ts";
 import { type InstanceTemplate, templateBody } from "./instance-template.ts";
@@ -14,6 +15,7 @@ export const instanceTemplates: Collection<InstanceTemplate> = {
   create: (write, body) => {
     const { name, description, properties } = parseBody(templateBody, body);
     requireServiceAccounts(write.store, properties.serviceAccounts);
+    requireRunnable("resource.properties", lastPart(properties.machineType), properties.scheduling);
     const sent = Object(Object(body)["properties"]) as InstanceTemplate["properties"];
     return { ...identify(write, "instanceTemplates", name), description, properties: sent };
   },

@@ -2,6 +2,7 @@ import { CloudError, invalid, notFound } from "../../cloud-error.ts";
 import { leaveGroups } from "../balancing/instance-groups.ts";
 import type { Collection } from "../collection.ts";
 import { setLabels } from "../labels.ts";
+import { requireRunnable } from "../machine-types.ts";
 import { claimInternalIp, freeInternalIp } from "../network/ip-allocation.ts";
 import { requireNetwork } from "../network/network.ts";
 import { defaultSubnetwork, requireSubnetwork } from "../network/subnetworks.ts";
@@ -41,6 +42,7 @@ export const instances: Collection<Instance> = {
     const [boot] = disks;
     if (!boot?.boot) throw invalid("resource.disks[0].boot", boot?.boot, "The first disk must be a boot disk.");
     const type = requireMachineType(write.place, machineType);
+    requireRunnable("resource", type, scheduling);
     const attached = disks.map((disk, index) => attachNewInstanceDisk(write, identity, disk, index));
     requireFittingDisks(write.store, type, attached);
     return {

@@ -1,14 +1,14 @@
 import { canBecome, disksOf, isArm } from "../../../cluster/file/machine-series.ts";
-import { CloudError, invalid } from "../../cloud-error.ts";
+import { CloudError, invalid, notFound } from "../../cloud-error.ts";
 import type { Store } from "../../store.ts";
 import type { Json } from "../collection.ts";
 import { filtered } from "../filter.ts";
-import { cpusOf } from "../quotas.ts";
+import { cpusOf, isMachineType } from "../machine-types.ts";
 import { keyOf, lastPart, link, type Place } from "../resource.ts";
 import { architectureOf } from "./image.ts";
 import type { AttachedDisk } from "./instance.ts";
 
-/** A machine type's short name. Any name of GCE's form is a machine type. */
+/** Returns a machine type's short name; refuses a reference of another form. */
 export function requireMachineType(place: Place, reference: string): string {
   const name = lastPart(reference);
   if (!/^[a-z][a-z0-9]*-[a-z0-9-]+$/.test(name) || !reference.includes("machineTypes/"))
@@ -22,6 +22,7 @@ export function requireMachineType(place: Place, reference: string): string {
 
 /** Returns what GET answers for a machine type, with the memory of a standard type. */
 export function machineTypeView(place: Place, name: string): Json {
+  if (!isMachineType(name)) throw notFound(keyOf(place, "machineTypes", name));
   const guestCpus = cpusOf(name);
   const selfLink = link(keyOf(place, "machineTypes", name));
   return {
