@@ -1,18 +1,15 @@
-import { type ClusterSpec, instanceSpecs, type ReplicaSpec } from "../cluster/cluster-spec.ts";
+import type { ClusterSpec } from "../cluster/cluster-spec.ts";
 import { granteesOf, grants } from "../cluster/grants.ts";
-import type { Answer, Answers } from "../doctor/answers.ts";
+import type { Answers } from "../doctor/answers.ts";
 import { constraints } from "../doctor/constraints.ts";
+import { machinesOf } from "../doctor/machines.ts";
 import { bucketPermissions, identities, projectPermissions } from "../doctor/permissions.ts";
-import { projectRefusal } from "../doctor/refusal.ts";
 import type { Subject } from "../doctor/subject.ts";
 import type { GoogleClient } from "../google/client.ts";
 import type { Endpoints } from "../google/endpoints.ts";
-import { exists } from "../google/exists.ts";
-import { GoogleError } from "../google/google-error.ts";
 import { Instances } from "../google/instances.ts";
 import { enabledApis } from "../google/project/apis.ts";
 import { bucketSettings } from "../google/project/bucket-settings.ts";
-import { cpusOf, findNetwork, findSubnetwork, natsOf, quotasOf } from "../google/project/compute.ts";
 import { effectivePolicy } from "../google/project/organization-policy.ts";
 import { heldOnBucket, heldPermissions, permissionsOfRole } from "../google/project/permissions.ts";
 import { type ProjectApi, projectApi } from "../google/project/project-api.ts";
@@ -20,9 +17,12 @@ import { findZones } from "../google/zones.ts";
 import { findTerraform } from "../terraform/binary.ts";
 import { providerLock } from "../terraform/google-provider.ts";
 import { TerraformError } from "../terraform/terraform-error.ts";
+import { desiredTopology } from "../topology/desired.ts";
 import { endpointTraits } from "../topology/endpoint/endpoint.ts";
 import { addressMover } from "../topology/names.ts";
 import { parseStatus, statusAttribute } from "../topology/status-report.ts";
+import { all, answerOf } from "./project/answer.ts";
+import { askCapacity, askNetwork } from "./project/ask-limits.ts";
 import { pinned } from "./toolchain/install-terraform.ts";
 import { isInstallable } from "./toolchain/provide-terraform.ts";
 
@@ -36,31 +36,22 @@ export async function askProject(
   endpoints: Endpoints,
   env: NodeJS.ProcessEnv,
 ): Promise<Answers> {
-  const { project, region, network } = spec;
+  const { project, region } = spec;
   const { backend } = spec.terraform;
   const api = projectApi(client, endpoints, project);
-  const instances = instanceSpecs(spec).map((each) => each.spec);
-  const places = new Map(instances.map(({ zone, machineType }) => [`${zone}/${machineType}`, { zone, machineType }]));
-  const asked = await all({
+  const { capacity, ofNetwork, ...others } = await all({
     apis: answerOf(enabledApis(api)),
     permissions: answerOf(heldPermissions(api, projectPermissions(role, spec.endpoint.kind))),
     role: answerOf(permissionsOfRole(api, identities[role].role)),
     zones: answerOf(findZones(client, endpoints, { project, region })),
-    machineTypes: all(
-      Object.fromEntries(
-        [...places].map(([place, { zone, machineType }]) => [place, answerOf(cpusOf(api, zone, machineType))]),
-      ),
-    ),
-    quotas: answerOf(quotasOf(api, region)),
-    instances: answerOf(existingInstances(client, endpoints, project, instances)),
-    network: answerOf(findNetwork(api, network.name)),
-    subnetwork: answerOf(findSubnetwork(api, region, network.subnetwork)),
-    nats: answerOf(natsOf(api, region, network.name)),
+    capacity: askCapacity(api, spec, machinesOf(desiredTopology(spec, ""))),
+    ofNetwork: askNetwork(api, spec),
     policies: all(
       Object.fromEntries(Object.keys(constraints).map((name) => [name, answerOf(effectivePolicy(api, name))])),
     ),
     terraform: terraformOf(spec.terraform.googleProviderVersion, env),
   });
+  const asked = { ...others, ...capacity, ...ofNetwork };
   const { floats } = endpointTraits(spec.endpoint);
   const ofEndpoint = floats ? { addressMover: await answerOf(permissionsOfRole(api, addressMover.id)) } : {};
   const ofAddOns = await askAddOns(spec, api, new Instances(client, endpoints));
@@ -86,28 +77,6 @@ async function granted({ project, controlPlane }: ClusterSpec, instances: Instan
   return known.length === 0 ? undefined : [...new Set(known.flat())];
 }
 
-async function answerOf<T>(question: Promise<T>): Promise<Answer<T>> {
-  try {
-    return { value: await question };
-  } catch (error) {
-    if (!(error instanceof GoogleError) || error.status === 401) throw error;
-    return { refused: { reason: error.message, apiOff: projectRefusal(error.message)?.kind === "api-disabled" } };
-  }
-}
-
-async function existingInstances(
-  client: GoogleClient,
-  endpoints: Endpoints,
-  project: string,
-  instances: readonly ReplicaSpec[],
-): Promise<readonly string[]> {
-  const found = instances.map(async ({ zone, name }) => {
-    const path = `projects/${project}/zones/${zone}/instances/${name}`;
-    return (await exists(client, endpoints, { api: "compute", path })) ? [name] : [];
-  });
-  return (await Promise.all(found)).flat();
-}
-
 /** Terraform, and whether it may run this version of the google provider. */
 async function terraformOf(provider: string, env: NodeJS.ProcessEnv): Promise<Answers["terraform"]> {
   try {
@@ -125,11 +94,4 @@ async function terraformOf(provider: string, env: NodeJS.ProcessEnv): Promise<An
     if (!(error instanceof TerraformError)) throw error;
     return { problem: error.message, remedy: error.remedy };
   }
-}
-
-/** Waits for all values of an object, also where one fails: no call is left under way. */
-async function all<T extends object>(promises: { readonly [Key in keyof T]: Promise<T[Key]> }): Promise<T> {
-  await Promise.allSettled(Object.values(promises));
-  const entries = Object.entries(promises).map(async ([key, promise]) => [key, await promise] as const);
-  return Object.fromEntries(await Promise.all(entries)) as T;
 }

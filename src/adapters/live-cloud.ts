@@ -3,10 +3,12 @@ import type { Endpoints } from "../google/endpoints.ts";
 import { exists } from "../google/exists.ts";
 import { Instances } from "../google/instances.ts";
 import { listAll } from "../google/list.ts";
+import { projectApi } from "../google/project/project-api.ts";
 import { zonesOf } from "../google/zones.ts";
 import { locate } from "../topology/resource-types.ts";
 import { statusAttribute } from "../topology/status-report.ts";
 import type { Cloud } from "../workflow/ports.ts";
+import { askObjections } from "./project/ask-limits.ts";
 
 const consoleLines = 20;
 
@@ -21,6 +23,7 @@ export function liveCloud(project: string, client: GoogleClient, endpoints: Endp
       return location && (await exists(client, endpoints, location)) ? location.importId : undefined;
     },
     list: (path) => listAll(client, `${endpoints.compute}projects/${project}/${path}`),
+    objections: (course) => askObjections(projectApi(client, endpoints, project), course),
     zones: (region) => zonesOf(client, endpoints, { project, region }),
   };
 }

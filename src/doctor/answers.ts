@@ -48,6 +48,11 @@ export interface Policy {
   readonly denied: readonly string[];
 }
 
+/** The answers that say whether a project has room for machines. */
+export type CapacityAnswers = Pick<Answers, "machineTypes" | "quotas" | "instances" | "nodes">;
+/** The answers that say whether a cluster fits its network. */
+export type NetworkAnswers = Pick<Answers, "network" | "subnetwork" | "nats">;
+
 /** All that is asked before findings are made. `undefined` as a value: there is no such thing. */
 export interface Answers {
   /** APIs that are on, such as `compute.googleapis.com`. */
@@ -75,6 +80,8 @@ export interface Answers {
   readonly quotas: Answer<readonly Quota[]>;
   /** Replicas of the file whose instances exist. */
   readonly instances: Answer<readonly string[]>;
+  /** Nodes of the cluster's pools that exist, each with its pool's name in the topology. Absent: none. */
+  readonly nodes?: Answer<readonly { readonly pool: string; readonly zone: string; readonly machineType: string }[]>;
   readonly network: Answer<true | undefined>;
   readonly subnetwork: Answer<{ readonly network: string; readonly range: string } | undefined>;
   readonly nats: Answer<readonly Nat[]>;

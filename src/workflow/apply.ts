@@ -5,7 +5,6 @@ import { stackSettings } from "../constructs/synth.ts";
 import type { Plan } from "../plan/plan.ts";
 import { type ChangeRequest, deletesCluster } from "../plan/request.ts";
 import { Watch } from "../probe/watch.ts";
-import { propose } from "../propose/propose.ts";
 import type { ApplyEvent } from "../report/apply-event.ts";
 import { leftLines } from "../report/phrase/left-phrase.ts";
 import type { Terraform, TerraformOptions } from "../terraform/terraform.ts";
@@ -24,6 +23,7 @@ import { observeLive, observeStored } from "./observe-live.ts";
 import { withOrphans } from "./orphans.ts";
 import type { Cloud, Owner, SteadyClock, Storage } from "./ports.ts";
 import { primeReports, readReports } from "./read-reports.ts";
+import { proposeWithinProject } from "./refusals/project-limits.ts";
 import { RunError } from "./run-error.ts";
 import { runDeletionStep, runStep } from "./run-step.ts";
 import { applyEventOf } from "./terraform-events.ts";
@@ -141,7 +141,10 @@ async function applyLocked(options: ApplyOptions, lock: ApplyLock): Promise<Plan
   const zones = await cloud.zones(spec.region);
   const listMade = () => findMade(spec, zones, cloud);
   const made = deletion ? await listMade() : undefined;
-  const plan = propose({ spec, observed, basis: "verified", request, snapshot, zones, drift, made });
+  const plan = await proposeWithinProject(
+    { spec, observed, basis: "verified", request, snapshot, zones, drift, made },
+    cloud,
+  );
   if (hasErrors(plan.diagnostics)) return plan;
   if (plan.steps.length > 0) {
     if (!(await accept(plan)))

@@ -1,5 +1,7 @@
+import type { ClusterSpec } from "../cluster/cluster-spec.ts";
+import type { Objection } from "../cluster/objection.ts";
 import type { Resource } from "../topology/resource.ts";
-import type { Instance } from "../topology/topology.ts";
+import type { Instance, Topology } from "../topology/topology.ts";
 import type { LockedRun, ProcessIdentity, WorkflowAttempt } from "./lock/lock-record.ts";
 
 /** A small text that several runs compare and swap: the lock beside the state. */
@@ -43,6 +45,12 @@ export interface Cloud {
   list(path: string): Promise<readonly unknown[]>;
   /** The zones of a region, none of one that does not exist; undefined where that may not be asked. */
   zones(region: string): Promise<readonly string[] | undefined>;
+  /** Which limits of the project a plan would break. `stages` are the topologies after its steps. */
+  objections?(plan: {
+    readonly spec: ClusterSpec;
+    readonly observed: Topology | null;
+    readonly stages: readonly (Topology | null)[];
+  }): Promise<readonly Objection[]>;
 }
 
 /** Time, passed in so that tests and callers own it. */

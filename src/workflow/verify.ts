@@ -5,7 +5,6 @@ import { stackSettings } from "../constructs/synth.ts";
 import type { DetailedStep, Plan } from "../plan/plan.ts";
 import { type ChangeRequest, deletesCluster } from "../plan/request.ts";
 import { type Snapshot, Watch } from "../probe/watch.ts";
-import { propose } from "../propose/propose.ts";
 import type { ApplyEvent } from "../report/apply-event.ts";
 import type { Terraform } from "../terraform/terraform.ts";
 import type { Topology } from "../topology/topology.ts";
@@ -13,6 +12,7 @@ import { observeLive, observeStored } from "./observe-live.ts";
 import { planStep } from "./plan-step.ts";
 import type { Clock, Cloud, Storage } from "./ports.ts";
 import { primeReports, readReports } from "./read-reports.ts";
+import { proposeWithinProject } from "./refusals/project-limits.ts";
 import { unreviewedChange } from "./refusals/unreviewed-change.ts";
 import { stateToRead } from "./state-to-read.ts";
 import { interrupted } from "./wait-gates.ts";
@@ -85,7 +85,10 @@ async function verifyIn(options: VerifyOptions): Promise<Verified> {
   const { topology: observed, drift } = await observeLive(workspace, copy, wanted);
   const snapshot = observed === null ? null : await readReports(observed, watch, { clock, signal, emit });
   const zones = await cloud.zones(spec.region);
-  const plan = propose({ spec, observed, basis: "verified", request, snapshot, zones, drift });
+  const plan = await proposeWithinProject(
+    { spec, observed, basis: "verified", request, snapshot, zones, drift },
+    cloud,
+  );
   const [first] = plan.steps;
   if (first !== undefined) {
     emit({ event: "phase-started", phase: "plan" });

@@ -91,7 +91,11 @@ describe("D4: what was never reviewed", () => {
   test(
     "fails the run that it came with, and no later one that is about something else",
     async () => {
-      const other = { "clusters/other.yaml": clusterText({ name: "other", zones: "b" }) };
+      // Only one NAT fits into a subnetwork.
+      const sharingNat = "  network: { egress: existingNat }\n  controlPlane:";
+      const other = {
+        "clusters/other.yaml": clusterText({ name: "other", zones: "b" }).replace("  controlPlane:", sharingNat),
+      };
       await run("refused", await world.push(other));
       const later = await run("no-changes", await world.push({ "README.md": "more\n" }));
       expect(later.summary).toContain("other: not applied");

@@ -214,7 +214,8 @@ describe("on a cluster of one replica", () => {
     "a second cluster whose replica has a name of the first one's: the apply names the owner, and a deletion leaves that alone",
     async () => {
       const wanted = { name: "other", zones: "b", names: ["life-b"] };
-      const file = await bench.write(wanted, "other.yaml");
+      const sharingNat = clusterText(wanted).replace("  controlPlane:", "  network: { egress: existingNat }\n$&");
+      const file = await bench.write(sharingNat, "other.yaml");
       await bench.write({ zones: "b" });
       const { mark } = bench;
       const both = await bench.quorate(["validate", "cluster.yaml", file]);

@@ -1,14 +1,16 @@
 import { overlap, parseCidr } from "../../cluster/file/cidr.ts";
 import { gceName } from "../../topology/names.ts";
-import type { Answers } from "../answers.ts";
+import type { NetworkAnswers } from "../answers.ts";
 import { type Finding, missing, ok, unknown } from "../finding.ts";
 import { createNat, createNetwork, createSubnetwork } from "../gcloud.ts";
 import type { Subject } from "../subject.ts";
 
+type Place = Pick<Subject, "spec" | "file">;
+
 const about = "network";
 
 /** Network and subnetwork exist, their ranges are free, and exactly one NAT serves the subnetwork. */
-export function network(subject: Subject, answers: Answers): readonly Finding[] {
+export function network(subject: Place, answers: NetworkAnswers): readonly Finding[] {
   const { project, region, network } = subject.spec;
   const { network: whole, subnetwork: part } = answers;
   if ("refused" in whole) return [unknown(about, whole.refused)];
@@ -30,7 +32,7 @@ export function network(subject: Subject, answers: Answers): readonly Finding[] 
   return [exists, ...ranges(subject, part.value.range), ...nat(subject, answers)];
 }
 
-function ranges({ spec, file }: Subject, range: string): readonly Finding[] {
+function ranges({ spec, file }: Place, range: string): readonly Finding[] {
   const taken = parseCidr(range);
   return (["podCidr", "serviceCidr"] as const).flatMap((key) => {
     const own = parseCidr(spec.network[key]);
@@ -40,7 +42,7 @@ function ranges({ spec, file }: Subject, range: string): readonly Finding[] {
   });
 }
 
-function nat({ spec, file }: Subject, { nats }: Answers): readonly Finding[] {
+function nat({ spec, file }: Place, { nats }: NetworkAnswers): readonly Finding[] {
   const { project, region, network, name } = spec;
   if ("refused" in nats) return [unknown("NAT", nats.refused)];
   const serving = nats.value.filter(({ subnetworks }) => subnetworks?.includes(network.subnetwork) ?? true);

@@ -26,6 +26,46 @@ export async function cpusOf(
   return (await ask(url, { absent: [404] }))?.guestCpus;
 }
 
+/** True if the zone has an instance of that name. */
+export async function hasInstance(
+  { project, endpoints, ask }: ProjectApi,
+  zone: string,
+  name: string,
+): Promise<boolean> {
+  return !!(await ask(`${endpoints.compute}projects/${project}/zones/${zone}/instances/${name}`, { absent: [404] }));
+}
+
+/** True if the region has a reserved address of that name. */
+export async function hasAddress(
+  { project, endpoints, ask }: ProjectApi,
+  region: string,
+  name: string,
+): Promise<boolean> {
+  return !!(await ask(`${endpoints.compute}projects/${project}/regions/${region}/addresses/${name}`, {
+    absent: [404],
+  }));
+}
+
+/** Lists the nodes that a cluster's pools have in a zone. */
+export async function nodesOf(
+  { project, endpoints, ask }: ProjectApi,
+  zone: string,
+  cluster: string,
+): Promise<readonly { pool: string; zone: string; machineType: string }[]> {
+  const url = `${endpoints.compute}projects/${project}/zones/${zone}/instances`;
+  const query = new URLSearchParams({ filter: `labels.quorate-cluster = "${cluster}"` });
+  const nodes = [];
+  for (;;) {
+    const { items = [], nextPageToken } = await ask(`${url}?${query}`);
+    for (const { labels, machineType } of items) {
+      if (labels["quorate-pool"])
+        nodes.push({ pool: labels["quorate-pool"], zone, machineType: lastPart(machineType) });
+    }
+    if (!nextPageToken) return nodes;
+    query.set("pageToken", nextPageToken);
+  }
+}
+
 /** Whether the project has a network of that name: `true`, or undefined. */
 export async function findNetwork({ project, endpoints, ask }: ProjectApi, network: string): Promise<true | undefined> {
   const url = `${endpoints.compute}projects/${project}/global/networks/${network}`;
