@@ -14,7 +14,7 @@ const names = ["life-b", "life-c", "life-d"];
 /** Longer than etcd's election time and any load balancer's patience. */
 const faultMs = 15_000;
 
-// The same for each kind, so that people can compare them: docs/endpoints.md. For virtual IPs see virtual-ip.faults.ts.
+// The same for each kind, so that people can compare them: docs/measurements.md. For virtual IPs see virtual-ip.faults.ts.
 (canMakeNamespaces ? describe : describe.skip).each<[string, Omit<Wanted, "zones">]>([
   ["external", {}],
   ["internal", { internal: true }],
