@@ -3,6 +3,8 @@
 Arguments: the SDK's folder, and a JSON list of lines. Runs no command.
 """
 
+from __future__ import annotations
+
 import io
 import json
 import os
@@ -17,7 +19,7 @@ from googlecloudsdk import gcloud_main  # noqa: E402
 from googlecloudsdk.core import log, properties  # noqa: E402
 
 
-def refusal(parser: Any, line: str) -> "str | None":
+def refusal(parser: Any, line: str) -> str | None:
     # Flags such as --project set properties, which must not outlive their command.
     properties.VALUES.PushInvocationValues()
     try:
