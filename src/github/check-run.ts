@@ -18,7 +18,7 @@ export interface PlanRecord {
   /** The release of Quorate that has made the plan. */
   readonly release: string;
   readonly title: string;
-  /** Markdown, at most 65,535 characters. */
+  /** Markdown, at most 65,535 bytes. */
   readonly summary: string;
   /** The attempt of the run that has made the plan. */
   readonly url: string;
@@ -73,7 +73,7 @@ export async function readRecord({ octokit, owner, repo }: Github, place: Record
   });
   const ours = data.check_runs.filter(({ app: by, head_sha }) => by?.slug === app && head_sha === commit);
   const [latest] = ours.sort((a, b) => b.id - a.id);
-  const doubts = doubtsAbout(ours, `${repositoryUrl}/actions/runs/`).map(
+  const doubts = doubtsAbout(ours, repositoryUrl).map(
     (doubt) => `${doubt} The record ${checkName(cluster)} on the commit ${commit.slice(0, 12)} may be forged.`,
   );
   const digest = latest?.external_id ?? "";
@@ -83,17 +83,25 @@ export async function readRecord({ octokit, owner, repo }: Github, place: Record
   return { reviewed: { digest, steps: parseSteps(text), stack: stackLine.exec(text)?.[1], release }, doubts };
 }
 
-/** An attempt of a run records a cluster's plan once, and says which one it is. */
-function doubtsAbout(
-  records: readonly { readonly details_url: string | null; readonly external_id: string | null }[],
-  runs: string,
-): string[] {
+interface StoredRecord {
+  readonly id: number;
+  readonly details_url: string | null;
+  readonly external_id: string | null;
+  readonly output: { readonly text: string | null };
+}
+
+/**
+ * An attempt of a run records a cluster's plan once, and names itself in the text: for a workflow's own token, GitHub replaces
+ * `details_url` with the check's page. Earlier releases wrote only that field, so their records may name no run.
+ */
+function doubtsAbout(records: readonly StoredRecord[], repositoryUrl: string): string[] {
   const digests = new Map<string, Set<string>>();
-  for (const { details_url: url, external_id: digest } of records) {
-    digests.set(url ?? "", (digests.get(url ?? "") ?? new Set()).add(digest ?? ""));
+  for (const { id, details_url: link, external_id: digest, output } of records) {
+    const url = runLine.exec(output.text ?? "")?.[1] ?? link ?? "";
+    if (url !== `${repositoryUrl}/runs/${id}`) digests.set(url, (digests.get(url) ?? new Set()).add(digest ?? ""));
   }
   return [...digests].flatMap(([url, { size }]) => {
-    if (!url.startsWith(runs)) return ["It names no run of this repository."];
+    if (!url.startsWith(`${repositoryUrl}/actions/runs/`)) return ["It names no run of this repository."];
     return size > 1 ? [`One run, ${url}, has ${size} conflicting records for it.`] : [];
   });
 }
@@ -110,24 +118,25 @@ function checkName(cluster: string): string {
 const isDigest = /^sha256:[0-9a-f]{64}$/;
 const stackLine = /^(sha256:[0-9a-f]{64})$/m;
 const releaseLine = /^Recorded by Quorate (\d[\w.+-]{0,40})$/m;
+const runLine = /^Run: (\S+)$/m;
 const fence = "~~~";
 const explanation = [
   "The steps, each with the digest of the plan from there on, and below it those of its changes; last, the digest of a plan without steps:",
   "",
 ];
 /** Somewhat less than GitHub takes. */
-const mostCharacters = 65_000;
+const mostBytes = 65_000;
 
-function printSteps({ steps, stack, release }: PlanRecord): string {
+function printSteps({ steps, stack, release, url }: PlanRecord): string {
   const print = (withChanges: boolean) =>
     steps.flatMap(({ digest, title, changes }) => [
       `${digest} ${title.replace(/\s+/g, " ")}`,
       ...(withChanges && changes.length > 0 ? [`  ${changes.join(" ")}`] : []),
     ]);
   const text = (lines: readonly string[]) =>
-    [...explanation, fence, ...lines, stack, fence, `Recorded by Quorate ${release}`].join("\n");
+    [...explanation, fence, ...lines, stack, fence, `Recorded by Quorate ${release}`, `Run: ${url}`].join("\n");
   const whole = text(print(true));
-  return whole.length <= mostCharacters ? whole : text(print(false));
+  return Buffer.byteLength(whole) <= mostBytes ? whole : text(print(false));
 }
 
 function parseSteps(text: string): RecordedStep[] {

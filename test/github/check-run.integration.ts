@@ -13,11 +13,13 @@ const app = "github-actions";
 let world: World;
 let github: Github;
 let head: string;
+let repositoryUrl: string;
 let checks: typeof CheckRun;
 
 beforeEach(async () => {
   world = await World.open({ files: { "README.md": "ours\n" } });
   head = await world.head();
+  repositoryUrl = `${world.github.urls.server}/${world.repository.fullName}`;
   world.state.tokens.set("ours", workflowToken("ours", world.repository.fullName, usualPermissions));
   // The client takes GitHub's address from the environment when it is loaded.
   process.env["GITHUB_API_URL"] = world.github.urls.api;
@@ -32,7 +34,7 @@ afterEach(async () => {
   await world.close();
 });
 
-const attempt = (number: number) => `https://github.com/acme/clusters/actions/runs/1/attempts/${number}`;
+const attempt = (number: number) => `${repositoryUrl}/actions/runs/1/attempts/${number}`;
 const stepsOf = (letter: string) => [
   { digest: digest(letter), title: "Add replica prod-c", changes: ["0123456789abcdef01234567", "a".repeat(24)] },
   { digest: digest("e"), title: "Send traffic to prod-c", changes: [] },
@@ -50,7 +52,6 @@ const record = (letter: string | undefined, more: Partial<CheckRun.PlanRecord> =
     url: attempt(1),
     ...more,
   });
-const repositoryUrl = "https://github.com/acme/clusters";
 const found = () => checks.readRecord(github, { commit: head, cluster, app, repositoryUrl });
 const reviewed = async () => (await found()).reviewed;
 
@@ -69,6 +70,25 @@ describe("the record of what was reviewed (D4)", () => {
     const changes = Array.from({ length: 3000 }, (_, at) => String(at).padStart(24, "0"));
     await record("a", { steps: [{ digest: digest("a"), title: "Add replica prod-c", changes }] });
     expect((await reviewed())?.steps).toEqual([{ digest: digest("a"), title: "Add replica prod-c", changes: [] }]);
+  });
+
+  test("is measured in bytes, as GitHub does", async () => {
+    await expect(record("a", { summary: "→".repeat(22_000) })).rejects.toMatchObject({ status: 422 });
+    const step = { digest: digest("a"), title: "→".repeat(2_000) };
+    await record("a", { steps: [{ ...step, changes: Array(2_450).fill("a".repeat(24)) }] });
+    expect((await reviewed())?.steps).toEqual([{ ...step, changes: [] }]);
+  });
+
+  test.each([
+    ["was replaced by GitHub", () => null, 0],
+    ["names a run", () => attempt(1), 0],
+    ["leads elsewhere", () => "https://github.com/mallory/clusters/actions/runs/1", 1],
+  ])("without a run in its text, as earlier releases wrote it, is read if its link %s", async (_, link, doubts) => {
+    await record("a");
+    const text = ["~~~", `${digest("a")} Add replica prod-c`, digest("0"), "~~~", "Recorded by Quorate 0.1.0"];
+    Object.assign(world.state.checkRuns[0] ?? {}, { text: text.join("\n"), detailsUrl: link() });
+    expect(await reviewed()).toMatchObject({ steps: [{ title: "Add replica prod-c" }], release: "0.1.0" });
+    expect((await found()).doubts).toHaveLength(doubts);
   });
 
   test("is of the last plan: a refused one takes the record back", async () => {

@@ -12,7 +12,7 @@ export interface Section {
 const SEPARATOR = "\n\n";
 
 /**
- * Joins sections in the given order, an empty line between them, within `limit` characters. Required sections get their
+ * Joins sections in the given order, an empty line between them, within `limit` bytes of UTF-8. Required sections get their
  * shortest variant first. Then, by priority, every other section gets its shortest one where there is room; what room
  * is left makes sections fuller, again by priority. Longer than `limit` only where the required ones are.
  */
@@ -48,5 +48,5 @@ export function fitSections(sections: readonly Section[], limit: number): { text
 }
 
 function cost(text: string): number {
-  return text === "" ? 0 : text.length + SEPARATOR.length;
+  return text === "" ? 0 : Buffer.byteLength(text) + SEPARATOR.length;
 }

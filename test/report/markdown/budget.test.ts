@@ -29,6 +29,11 @@ describe("fitting sections into a limit", () => {
     );
   });
 
+  test("counts bytes, as GitHub does for a check run", () => {
+    const arrows: Section = { priority: 1, variants: ["→→→→", "→"] };
+    expect([11, 12].map((limit) => fitSections([arrows], limit).text)).toEqual(["→", "→→→→"]);
+  });
+
   test("a set stands as a whole or not at all, and leaves its room to others", () => {
     const step = (letter: string): Section => ({ priority: 1, set: "steps", variants: [letter.repeat(6), letter] });
     const other: Section = { priority: 2, variants: ["x".repeat(6), "x"] };

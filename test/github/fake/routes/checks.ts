@@ -2,6 +2,7 @@ import * as z from "zod";
 import { type Answer, bodyOf, type Call, created, numberOf, ok, type Route, read, write } from "../call.ts";
 import { forbidden, GitHubError, notFound } from "../github-error.ts";
 import { presentAnnotation, presentCheckRun } from "../present/check-run.ts";
+import { actionsApp } from "../state/account.ts";
 import { type CheckRun, conclusions } from "../state/records.ts";
 import { resolveRef } from "./revision.ts";
 
@@ -16,10 +17,12 @@ const annotation = z.object({
   title: z.string().max(255).optional(),
   raw_details: z.string().max(65_535).optional(),
 });
+/** GitHub's reference says characters, but it counts bytes (github/docs#35252). */
+const longText = z.string().refine((text) => Buffer.byteLength(text) <= 65_535, "exceeds a maximum bytesize of 65535");
 const output = z.object({
   title: z.string(),
-  summary: z.string().max(65_535),
-  text: z.string().max(65_535).optional(),
+  summary: longText,
+  text: longText.optional(),
   annotations: z.array(annotation).max(50).default([]),
 });
 const change = z.object({
@@ -130,7 +133,8 @@ function update(call: Call, run: CheckRun, wanted: z.infer<typeof change>): void
     throw new GitHubError(422, "Invalid request.\n\nMissing required key: conclusion");
   if (name !== undefined) run.name = name;
   if (external_id !== undefined) run.externalId = external_id;
-  if (details_url !== undefined) run.detailsUrl = details_url;
+  // With a workflow's own token, the link always leads to the check's page (actions/github-script#143).
+  if (details_url !== undefined && run.app.id !== actionsApp.id) run.detailsUrl = details_url;
   if (started_at !== undefined) run.startedAt = started_at;
   if (status !== undefined) run.status = status;
   if (run.status !== "completed") run.conclusion = null;
