@@ -25,6 +25,7 @@ spec:
       size: 3
   addons:
     charts:
+      # Helm keeps a release in a Secret of at most 1 MiB, which this chart nearly fills. Later versions may not install.
       - name: calico-crds
         chart: https://docs.tigera.io/calico/charts/crd.projectcalico.org.v1
         version: v3.32.1

@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../../schema/cluster.schema.json
 # Ceph on persistent disks: volumes of the class `ceph` have a copy in each of three zones.
+# Before use, raise both Rook charts to v1.20.6 or later, with their digests: v1.20.2 installs a Ceph with CVE-2025-30156.
 # Nobody has applied this file. Read docs/workloads.md first.
 apiVersion: quorate.dev/v1
 kind: Cluster
@@ -43,6 +44,8 @@ spec:
             namespace: rook-ceph
             driverSpecDefaults:
               imageSet: { name: rook-csi-operator-image-set-configmap }
+              nodePlugin: { priorityClassName: system-node-critical }
+              controllerPlugin: { priorityClassName: system-cluster-critical }
           drivers:
             rbd:
               enabled: true
