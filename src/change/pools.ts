@@ -4,7 +4,15 @@ import { byName } from "../topology/fleet.ts";
 import { sorted } from "../topology/sorted.ts";
 import type { Pool, Topology } from "../topology/topology.ts";
 import { autoscaler } from "../topology/workloads/autoscaling.ts";
-import { freeName, groupsOf, nameInFile, sizeOf, sizePhrase, sizesOfGroups } from "../topology/workloads/pools.ts";
+import {
+  freeName,
+  groupsOf,
+  nameInFile,
+  sizeOf,
+  sizePhrase,
+  sizesOfGroups,
+  taintsOf,
+} from "../topology/workloads/pools.ts";
 import type { Proposal, Situation } from "./situation.ts";
 
 /**
@@ -151,7 +159,9 @@ function zones(pool: Pool): string {
 export function keptPools({ pools: there = [] }: Topology, wanted: readonly Pool[]): readonly Pool[] {
   return byName(
     wanted.map((pool) => {
-      const same = there.find((each) => nameInFile(each) === pool.name && canTurnInto(each, pool));
+      const fitting = there.filter((each) => nameInFile(each) === pool.name && canTurnInto(each, pool));
+      // An earlier release may have begun to replace a pool for another spelling of its taints.
+      const same = fitting.find(({ taints }) => isDeepStrictEqual(taints, pool.taints)) ?? fitting[0];
       if (same === undefined) return { ...pool, name: freeName(pool.name, there) };
       return { ...same, nodes: pool.nodes, ...(pool.maxNodes && { maxNodes: pool.maxNodes }) };
     }),
@@ -176,6 +186,8 @@ function canTurnInto(there: Pool, wanted: Pool): boolean {
 }
 
 /** What a file decides about a pool's nodes, and no node can become. */
-function chosen({ machineType, image, bootDisk, labels, taints, spot, autoRepair, serviceAccount, maxNodes }: Pool) {
+function chosen(pool: Pool) {
+  const { machineType, image, bootDisk, labels, spot, autoRepair, serviceAccount, maxNodes } = pool;
+  const taints = taintsOf(pool);
   return { machineType, image, bootDisk, labels, taints, spot, autoRepair, serviceAccount, isFixed: !maxNodes };
 }

@@ -99,6 +99,11 @@ export function nameInFile({ name }: Pick<Pool, "name">): string {
   return name.split("-")[0] ?? name;
 }
 
+/** Returns a pool's taints in one spelling: `a=:NoSchedule` is `a:NoSchedule`. The pool keeps the one that its template has. */
+export function taintsOf({ taints = [] }: Pick<Pool, "taints">): readonly string[] {
+  return sorted(taints.map((taint) => taint.replace("=:", ":")));
+}
+
 /** What a new pool is called that the file has under this name, beside those that are there. */
 export function freeName(name: string, there: readonly Pick<Pool, "name">[]): string {
   const versions = there.filter((pool) => nameInFile(pool) === name);
