@@ -13,6 +13,8 @@ interface MachineSeries {
   readonly changesSeries?: true;
   /** Their machines come with GPUs. */
   readonly gpus?: true;
+  /** GB of memory for each CPU of their standard, highmem and highcpu types, as far as that is constant. */
+  readonly gbPerCpu?: readonly number[];
 }
 
 const persistentDisk = ["pd-ssd", "pd-balanced", "pd-standard"] as const;
@@ -24,14 +26,20 @@ const hyperdisk = ["hyperdisk-balanced"] as const;
  * has to be here, because clusters of it exist: a change of their disks would replace their replicas.
  */
 const table: readonly MachineSeries[] = [
-  { names: "n1 f1 g1 custom e2 n2 n2d t2d c2 c2d", disks: persistentDisk, changesSeries: true },
+  { names: "n1 f1 g1 custom", disks: persistentDisk, changesSeries: true, gbPerCpu: [3.75, 6.5, 0.9] },
+  { names: "e2 n2 n2d t2d c2", disks: persistentDisk, changesSeries: true, gbPerCpu: [4, 8, 1] },
+  { names: "c2d", disks: persistentDisk, changesSeries: true, gbPerCpu: [4, 8, 2] },
   { names: "m1 m2", disks: [...persistentDisk, ...hyperdisk], changesSeries: true },
-  { names: "t2a", disks: persistentDisk, arm: true },
-  { names: "c3 c3d m3 z3", disks: solidState },
-  { names: "c4a n4a", disks: hyperdisk, arm: true },
-  { names: "c4 c4d n4 n4d m4 x4", disks: hyperdisk },
+  { names: "t2a", disks: persistentDisk, arm: true, gbPerCpu: [4] },
+  { names: "c3", disks: solidState, gbPerCpu: [4, 8, 2] },
+  { names: "c3d", disks: solidState, gbPerCpu: [4, 8] },
+  { names: "m3 z3", disks: solidState },
+  { names: "c4a n4a", disks: hyperdisk, arm: true, gbPerCpu: [4, 8, 2] },
+  { names: "n4 n4d", disks: hyperdisk, gbPerCpu: [4, 8, 2] },
+  { names: "c4", disks: hyperdisk, gbPerCpu: [3.75, 7.75, 2] },
+  { names: "c4d m4 x4", disks: hyperdisk },
   { names: "a2", disks: persistentDisk, gpus: true },
-  { names: "g2", disks: ["pd-ssd", "pd-balanced"], gpus: true },
+  { names: "g2", disks: ["pd-ssd", "pd-balanced"], gpus: true, gbPerCpu: [4] },
   { names: "a3 a4 g4", disks: hyperdisk, gpus: true },
   { names: "a4x", disks: hyperdisk, gpus: true, arm: true },
 ];
@@ -55,6 +63,37 @@ export function isArm(machineType: string): boolean {
 /** True if machines of this type have GPUs. They cannot migrate while they run. */
 export function hasGpus(machineType: string): boolean {
   return seriesOf(machineType).gpus === true;
+}
+
+/** The CPUs that a machine's system sees, and its memory. Absent: unknown. */
+interface MachineSize {
+  readonly cpus?: number;
+  readonly memoryGb?: number;
+}
+
+/** Machine types that do not follow the rule of their series. */
+const irregular = new Map<string, MachineSize>([
+  ["f1-micro", { cpus: 1, memoryGb: 0.6 }],
+  ["g1-small", { cpus: 1, memoryGb: 1.7 }],
+  ["e2-micro", { cpus: 2, memoryGb: 1 }],
+  ["e2-small", { cpus: 2, memoryGb: 2 }],
+  ["e2-medium", { cpus: 2, memoryGb: 4 }],
+  ["n2-highmem-128", { cpus: 128, memoryGb: 864 }],
+  ["c4-standard-2", { cpus: 2, memoryGb: 7 }],
+  ["c4-highmem-2", { cpus: 2, memoryGb: 15 }],
+]);
+
+/** Returns what a machine type's name tells of its size. */
+export function machineSize(machineType: string): MachineSize {
+  const known = irregular.get(machineType);
+  if (known !== undefined) return known;
+  const [, count, mb] = /(?:^|-)custom-(\d+|micro|small|medium)-(\d+)(?:-ext)?$/.exec(machineType) ?? [];
+  if (mb !== undefined) return { cpus: Number(count) || 2, memoryGb: Number(mb) / 1024 };
+  const [, kind = "", number, suffix] = /^\w+-(standard|highcpu|[a-z]+mem)-(\d+)(-.+)?$/.exec(machineType) ?? [];
+  if (number === undefined) return {};
+  const cpus = Number(number);
+  const gb = seriesOf(machineType).gbPerCpu?.[["standard", "highmem", "highcpu"].indexOf(kind)];
+  return gb === undefined || suffix?.endsWith("-metal") ? { cpus } : { cpus, memoryGb: cpus * gb };
 }
 
 /** Says why kubeadm would not set up a control plane on this machine type; undefined if it would. */

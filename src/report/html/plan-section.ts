@@ -4,6 +4,8 @@ import { counted, planCountPhrase } from "../phrase/count-phrase.ts";
 import { basisPhrase, etcdStandingPhrase, projectPhrase, zonesStandingPhrase } from "../phrase/plan-phrase.ts";
 import { planRisks, type Risk, verdictOf } from "../phrase/risk.ts";
 import { replacedNames } from "../phrase/transition-phrase.ts";
+import { capacityPhrase } from "../workers/capacity.ts";
+import { differencesPhrase } from "../workers/differences.ts";
 import { codeLink, diagnosticList, sentence } from "./diagnostic-list.ts";
 import { factList } from "./facts.ts";
 import { html, type Markup } from "./markup.ts";
@@ -25,6 +27,8 @@ ${diagnosticList(others)}`;
 ${factList([
   ["etcd", etcdStandingPhrase(plan)],
   ["zones", zonesStandingPhrase(plan)],
+  ["replaced", differencesPhrase(plan)],
+  ["workers", capacityPhrase(plan)],
   ["plan", steps.length === 0 ? "" : `${planCountPhrase(plan)}, in ${counted(steps.length, "step")}`],
   ["project", projectPhrase(plan, cloud)],
   ["basis", basisPhrase(plan.basis)],

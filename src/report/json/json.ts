@@ -4,6 +4,10 @@ import type { DetailedStep, Plan } from "../../plan/plan.ts";
 import { endpointPicture } from "../../topology/endpoint/endpoint.ts";
 import type { Instance, Topology } from "../../topology/topology.ts";
 import { isRecord } from "../diff/value-text.ts";
+import { planRisks } from "../phrase/risk.ts";
+import { riskKinds } from "../risk/kind.ts";
+import { capacityChange } from "../workers/capacity.ts";
+import { replacedPools } from "../workers/differences.ts";
 import { toDiagnosticDocument } from "./diagnostic-document.ts";
 import { formatVersion, type PlanDocument, type PlanDocuments } from "./plan-document.ts";
 
@@ -20,7 +24,14 @@ export function toPlanDocument(plan: Plan): PlanDocument {
     steps: plan.steps.map((step, at) => stepDocument(step, tailDigest(plan, at))),
     verdict: verdictDocument(plan.verdict),
     diagnostics: plan.diagnostics.map(toDiagnosticDocument),
+    risks: planRisks(plan).map(({ kind, text }) => ({ kind, level: riskKinds[kind].level, text })),
+    ...((plan.from?.pools?.length || plan.to?.pools?.length) && { workers: workersDocument(plan) }),
   };
+}
+
+function workersDocument(plan: Plan): NonNullable<PlanDocument["workers"]> {
+  const pools = replacedPools(plan).map(({ name, differences }) => ({ name, differences: [...differences] }));
+  return { ...capacityChange(plan), replacedPools: pools };
 }
 
 /**

@@ -4,12 +4,12 @@ import { type StepKind, stepKinds } from "../../plan/step.ts";
 import { diagnosticDocument } from "./diagnostic-document.ts";
 
 /** Of the form that this version writes. */
-export const formatVersion = "2.0";
+export const formatVersion = "2.1";
 
 const format = z
   .string()
   .regex(/^2\.\d+$/)
-  .describe("2.0. Additions raise the minor version, breaking changes the major version.");
+  .describe("2.1. Additions raise the minor version, breaking changes the major version.");
 
 const address = z.discriminatedUnion("on", [
   z.object({ on: z.literal("none") }),
@@ -104,6 +104,33 @@ const step = z
   })
   .meta({ id: "step", description: "One transition between two topologies." });
 
+const capacity = z
+  .object({
+    nodes: count,
+    cpus: count.nullable().describe("null if the name of a machine type does not tell."),
+    memoryGb: z.number().min(0).nullable().describe("null if the name of a machine type does not tell."),
+    diskGb: count.describe("Boot disks."),
+  })
+  .meta({ id: "capacity", description: "What all worker pools have together, autoscaled ones at their maximum." });
+
+const workers = z.object({
+  before: capacity,
+  peak: capacity.describe("The highest value of each measure during the plan."),
+  after: capacity,
+  replacedPools: z.array(
+    z.object({
+      name: z.string().describe("The pool's name in the cluster file."),
+      differences: z.array(z.string()).describe("What differs between the old and the new pool, for people."),
+    }),
+  ),
+});
+
+const risk = z.object({
+  kind: z.string().describe("Such as outage, workloads or capacity. Later versions may add kinds."),
+  level: z.enum(["caution", "danger"]),
+  text: z.string().describe("The risk in one sentence for people."),
+});
+
 /** One plan as JSON: a public contract to which later versions only add. */
 export const planDocument = z
   .object({
@@ -141,6 +168,8 @@ export const planDocument = z
       .nullable()
       .describe("The cluster's fault tolerance after the plan; null if it does not exist then."),
     diagnostics: z.array(diagnosticDocument).describe("Findings; an error means that the change is refused."),
+    risks: z.array(risk).optional().describe("What a reviewer must know, in the verdict's order. Since 2.1."),
+    workers: workers.optional().describe("What the plan does to worker pools; absent without any. Since 2.1."),
   })
   .meta({ id: "plan", description: "The plan for one cluster." });
 

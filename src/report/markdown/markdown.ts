@@ -7,6 +7,8 @@ import { poolsPhrase } from "../phrase/pool-phrase.ts";
 import { headlineOf, planRisks, type Risk, verdictOf } from "../phrase/risk.ts";
 import { replacedNames } from "../phrase/transition-phrase.ts";
 import { survivesAnyZone } from "../risk/redundancy.ts";
+import { capacityPhrase } from "../workers/capacity.ts";
+import { differencesPhrase } from "../workers/differences.ts";
 import { fitSections, type Section } from "./budget.ts";
 import { codeLink } from "./links.ts";
 import { diagnosticSection, sentence } from "./markdown-diagnostics.ts";
@@ -15,7 +17,7 @@ import { inlineCode, inlineText } from "./markdown-text.ts";
 import { diagram } from "./mermaid.ts";
 
 export interface MarkdownOptions {
-  /** The whole text is not longer, in UTF-16 units; 65,536 without it, as much as a comment on GitHub holds. */
+  /** The whole text is not longer, in bytes and so in characters; 65,536 without it, as much as a comment on GitHub holds. */
   readonly maxCharacters?: number;
   /** Whether to say so where details are left out; true without it. */
   readonly note?: boolean;
@@ -99,11 +101,13 @@ function standing(plan: Plan): readonly string[] {
   const areZonesSaid = kind === "availability" || (level === "good" && steps.length > 0 && survivesAnyZone(plan.to));
   const after = quorumPhrase(verdict);
   const before = steps.length === 0 ? after : quorumPhrase(etcdEnds(plan).before);
-  const pools = poolsPhrase(plan.from, plan.to);
+  const line = (label: string, text: string): string[] => (text === "" ? [] : [`- **${label}**: ${inlineText(text)}`]);
   return [
     `- **etcd**: ${before === after ? after : `${before} → **${after}**`}`,
     ...(verdict === null || areZonesSaid ? [] : [`- **Zones**: ${inlineText(zoneLossPhrase(verdict.zoneLoss))}`]),
-    ...(pools === "" ? [] : [`- **Pools**: ${inlineText(pools)}`]),
+    ...line("Pools", poolsPhrase(plan.from, plan.to)),
+    ...line("Replaced", differencesPhrase(plan)),
+    ...line("Workers", capacityPhrase(plan)),
     ...(steps.length === 0 ? [] : [`- **Plan**: ${planCountPhrase(plan)}, in ${counted(steps.length, "step")}`]),
     `- **Basis**: ${basisPhrase(basis)}`,
   ];

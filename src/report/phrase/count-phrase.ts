@@ -46,3 +46,11 @@ export function shortCountPhrase(counts: Counts): string {
 export function counted(count: number, noun: string): string {
   return `${count} ${noun}${count === 1 ? "" : "s"}`;
 }
+
+const mostNames = 5;
+
+/** Lists names after their noun: "label a=b", "labels a, b, c, d, e and 2 more". */
+export function namedPhrase(noun: string, names: readonly string[]): string {
+  const more = names.length > mostNames ? ` and ${names.length - mostNames} more` : "";
+  return `${noun}${names.length === 1 ? "" : "s"} ${names.slice(0, mostNames).join(", ")}${more}`;
+}

@@ -10,6 +10,7 @@ import { changedCharts } from "../risk/charts.ts";
 import { deletedDisks, deletedVolumes, disksOf } from "../risk/data.ts";
 import { type KindEntry, type RiskKind, riskKinds, type Stake } from "../risk/kind.ts";
 import { lostNodes } from "../risk/nodes.ts";
+import { unplacedPods } from "../risk/placement.ts";
 import { changedPools } from "../risk/pools.ts";
 import { fatalLoss, lostRedundancy, survivesAnyZone, zonesPhrase } from "../risk/redundancy.ts";
 import { interruptions, liftedProtection, restarts, revertedDrift } from "../risk/steps.ts";
@@ -71,7 +72,8 @@ export function headlineOf(plan: Plan): string {
     return ending === undefined ? [] : [ending];
   });
   const [ending = existing(plan) === null ? creationEnding(plan.to) : "without interruption"] = endings;
-  return `${phrase}, ${ending}`;
+  const { ending: stop } = riskKinds.workloads;
+  return `${phrase}, ${ending}${ending !== stop && endings.includes(stop) ? `, ${stop}` : ""}`;
 }
 
 function creationEnding(to: Topology): string {
@@ -100,6 +102,7 @@ function stakes(plan: Plan): readonly Stake[] {
       : [
           ...lostAddress(from, to),
           ...lostAddOns(from, to),
+          ...unplacedPods(from, to),
           ...lostNodes(from, to),
           ...lostRedundancy(from, to),
           ...liftedProtection(from, to),

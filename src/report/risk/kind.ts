@@ -10,6 +10,7 @@ export interface KindEntry {
 export const riskKinds = {
   deletion: { level: "danger", does: ["is deleted", "are deleted"] },
   outage: { level: "danger", does: ["has an outage", "have an outage"], ending: "with an outage" },
+  workloads: { level: "danger", does: ["stops workloads", "stop workloads"], ending: "and workloads stop" },
   exposure: { level: "danger", does: ["opens its API to the internet", "open their API to the internet"] },
   availability: {
     level: "danger",
@@ -40,10 +41,25 @@ export const riskKinds = {
   },
   access: { level: "caution", does: ["allows more clients", "allow more clients"] },
   address: { level: "danger", does: ["loses an API address", "lose an API address"] },
-  addOn: { level: "danger", does: ["loses an add-on", "lose an add-on"] },
-  volumes: { level: "danger", does: ["may leave pods without their volumes", "may leave pods without their volumes"] },
+  addOn: { level: "danger", does: ["loses an add-on", "lose an add-on"], ending: "which may affect workloads" },
+  volumes: {
+    level: "danger",
+    does: ["may leave pods without their volumes", "may leave pods without their volumes"],
+    ending: "which may leave pods without their volumes",
+  },
+  placement: {
+    level: "caution",
+    does: ["may leave pods without a node", "may leave pods without a node"],
+    ending: "which may leave pods without a node",
+  },
+  spot: {
+    level: "caution",
+    does: ["depends on Spot VMs", "depend on Spot VMs"],
+    ending: "so workloads depend on Spot VMs",
+  },
   account: { level: "caution", does: ["gives nodes a service account", "give nodes a service account"] },
   nodes: { level: "caution", does: ["deletes nodes", "delete nodes"] },
+  capacity: { level: "caution", does: ["loses capacity", "lose capacity"], ending: "so pods may no longer fit" },
   chart: { level: "caution", does: ["runs a chart as cluster-admin", "run a chart as cluster-admin"] },
   audit: { level: "caution", does: ["changes its audit log", "change their audit logs"] },
   closing: { level: "caution", does: ["restricts network access", "restrict network access"] },

@@ -16,6 +16,8 @@ import {
   zonesStandingPhrase,
 } from "../phrase/plan-phrase.ts";
 import { headlineOf, planRisks, type Risk, verdictOf } from "../phrase/risk.ts";
+import { capacityPhrase } from "../workers/capacity.ts";
+import { differencesPhrase } from "../workers/differences.ts";
 import { changeBlock } from "./change-block.ts";
 import { renderDiagnostics } from "./diagnostic-box.ts";
 import { fact, type Pen, plain } from "./fact.ts";
@@ -97,9 +99,12 @@ function driftOf({ changes }: DetailedStep): readonly string[] {
 /** How the cluster stands before and after, where it is, and what is known of it. */
 function standing(plan: Plan, { cloud }: PlanOptions, pen: Pen): string {
   const fatal = Object.values(plan.verdict?.zoneLoss ?? {}).some((loss) => loss !== "survives");
+  const optional = (label: string, text: string): readonly string[] => (text === "" ? [] : fact(label, text, pen));
   return lines([
     ...fact("etcd", etcdStandingPhrase(plan), pen),
     ...fact("zones", zonesStandingPhrase(plan), pen, fatal ? pen.paint.yellow : plain),
+    ...optional("replaced", differencesPhrase(plan)),
+    ...optional("workers", capacityPhrase(plan)),
     ...fact("project", projectPhrase(plan, cloud), pen),
     ...fact("basis", basisPhrase(plan.basis), pen),
   ]);

@@ -57,7 +57,7 @@ describe("what was reviewed, as `apply --plan` is told (D4)", () => {
     ["3.0", "a newer version", "Apply it with the version of Quorate that made it"],
   ])("a saved plan of format %s is refused: it was made by %s", async (format, whose, remedy) => {
     for (const plan of [prod, plans]) {
-      const text = renderJson(plan).replaceAll('"formatVersion": "2.0"', `"formatVersion": "${format}"`);
+      const text = renderJson(plan).replaceAll('"formatVersion": "2.1"', `"formatVersion": "${format}"`);
       const refused = readReviewedPlan(await written(text), "prod");
       await expect(refused).rejects.toMatchObject({
         code: "plan-format",

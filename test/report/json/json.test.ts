@@ -37,8 +37,10 @@ describe("the plan as JSON is a public contract (D2)", () => {
 
   test("readers accept additions, and refuse what lacks or bends a part", () => {
     const document = toPlanDocument(growToThree());
-    expect(problems({ ...document, formatVersion: "2.1", later: true })).toEqual([]);
-    for (const key of Object.keys(document)) {
+    expect(problems({ ...document, formatVersion: "2.9", later: true })).toEqual([]);
+    const { risks: _, ...older } = { ...document, formatVersion: "2.0" };
+    expect(problems(older)).toEqual([]);
+    for (const key of Object.keys(older)) {
       expect(validate(Object.fromEntries(Object.entries(document).filter(([each]) => each !== key)))).toBe(false);
     }
     expect(validate({ ...document, basis: "guess" })).toBe(false);
@@ -76,13 +78,14 @@ describe("the plan as JSON is a public contract (D2)", () => {
       "steps",
       "verdict",
       "diagnostics",
+      "risks",
     ]);
     expect(renderJson(reversed(plan) as Plan)).toBe(renderJson(plan));
   });
 
   test("one plan is itself; a list is a list, also of one", () => {
     expect(read(createOne())).toMatchObject({ cluster: "prod" });
-    expect(read([createOne()])).toMatchObject({ formatVersion: "2.0", plans: [{ cluster: "prod" }] });
+    expect(read([createOne()])).toMatchObject({ formatVersion: "2.1", plans: [{ cluster: "prod" }] });
   });
 });
 

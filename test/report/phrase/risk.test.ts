@@ -33,8 +33,8 @@ function allowing(allowedCidrs: readonly string[], spec = three): ClusterSpec {
   return { ...spec, endpoint: { ...spec.endpoint, allowedCidrs } };
 }
 
-function withNodes(size: number): ClusterSpec {
-  return { ...three, workers: [poolSpec("general", { zones: ["europe-west1-b"], size })] };
+function withNodes(size: number, more: Parameters<typeof poolSpec>[1] = {}): ClusterSpec {
+  return { ...three, workers: [poolSpec("general", { zones: ["europe-west1-b"], size, ...more })] };
 }
 
 function withOptions(options: object): ClusterSpec {
@@ -106,6 +106,22 @@ const cases = {
   nodes: [
     () => change(withNodes(5), withNodes(3)),
     "caution: Deletes 2 of the 5 nodes of pool general without draining them: their pods have 45 s to terminate",
+  ],
+  workloads: [() => change(withNodes(3), three), "danger: Leaves no worker node: all workloads stop"],
+  placement: [
+    () => change(withNodes(3, { labels: { tier: "web" } }), withNodes(3)),
+    "caution: Leaves no node with the label tier=web: pods that need it cannot start",
+  ],
+  spot: [
+    () => change(withNodes(3), withNodes(3, { spot: true })),
+    "caution: Leaves only Spot VMs for pods without tolerations: Compute Engine may stop all of them at any time",
+  ],
+  capacity: [
+    () => {
+      const upTo = (max: number) => withNodes(0, { size: undefined, autoscale: { min: 0, max } });
+      return change(upTo(5), upTo(3));
+    },
+    "caution: Lowers the capacity of workers: CPUs 20 → 12, memory 80 → 48 GB",
   ],
   volumes: [
     () => {
