@@ -111,7 +111,7 @@ export const problems: readonly Problem[] = [
   {
     what: "a zone does not exist",
     changes: { zones: { value: ["europe-west1-b", "europe-west1-c"] } },
-    says: /has no europe-west1-d\. .*it has europe-west1-b, europe-west1-c/,
+    says: /has no europe-west1-d\. .*Available zones: europe-west1-b, europe-west1-c/,
     mend: [],
   },
   {

@@ -14,7 +14,7 @@ export function places({ spec, file }: Subject, answers: Answers): readonly Find
     return [missing("region", `${spec.region} does not exist. Correct spec.region in ${file}`)];
   const strange = unique(machines.map(({ zone }) => zone)).filter((zone) => !zones.value.includes(zone));
   if (strange.length > 0) {
-    const says = `${spec.region} has no ${strange.join(" and no ")}. Correct ${file}: it has ${zones.value.join(", ")}`;
+    const says = `${spec.region} has no ${strange.join(" and no ")}. Correct ${file}. Available zones: ${zones.value.join(", ")}`;
     return [missing("zones", says)];
   }
   const findings = machineTypeFindings(spec, file, machines, answers);
