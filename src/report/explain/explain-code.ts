@@ -13,7 +13,11 @@ export function renderCode(
   const paint = palette(color);
   const section = page.split(/^#{2,3} /m).find((each) => each.startsWith(`${code}: `));
   if (section === undefined) return undefined;
-  const [heading = "", ...blocks] = section.trim().split(/\n{2,}/);
+  // Extra anchors keep the links working that released programs print.
+  const [heading = "", ...blocks] = section
+    .replace(/^<a id=.*$/gm, "")
+    .trim()
+    .split(/\n{2,}/);
   const shown = blocks.join("\n\n").split(/^(```[\s\S]*?^```)$/m);
   const laidOut = shown.flatMap((part) => {
     if (part.startsWith("```")) return [example(part)];

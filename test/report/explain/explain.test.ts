@@ -32,7 +32,7 @@ test("every code is explained, with what to do, and without the marks of Markdow
     const shown = renderCode(page, code, plain) ?? "";
     expect(shown.startsWith(`${code}: ${title}\n\n`)).toBe(true);
     expect(shown).toMatch(/^What to do: \S/m);
-    expect(shown).not.toMatch(/```|\]\(|^#/m);
+    expect(shown).not.toMatch(/```|\]\(|^#|<a /m);
   }
 });
 
