@@ -189,5 +189,16 @@ function canTurnInto(there: Pool, wanted: Pool): boolean {
 function chosen(pool: Pool) {
   const { machineType, image, bootDisk, labels, spot, autoRepair, serviceAccount, maxNodes } = pool;
   const taints = taintsOf(pool);
-  return { machineType, image, bootDisk, labels, taints, spot, autoRepair, serviceAccount, isFixed: !maxNodes };
+  // The disk's type follows from the machine type, so a pool keeps the one that it was made with.
+  return {
+    machineType,
+    image,
+    diskSizeGb: bootDisk.sizeGb,
+    labels,
+    taints,
+    spot,
+    autoRepair,
+    serviceAccount,
+    isFixed: !maxNodes,
+  };
 }

@@ -114,3 +114,11 @@ describe("machine types and kubeadm", () => {
     expect([plan(micro, [micro]), plan(micro, [replicas("e2-medium")])].map(codes)).toEqual(["", ""]);
   });
 });
+
+test("a pool with GPUs that exists with another type of disk is kept", () => {
+  const spec = parse(pool("size: 1, machineType: g2-standard-4")).spec as ClusterSpec;
+  const { pools = [], ...others } = desiredControlPlane(spec);
+  expect(pools[0]?.bootDisk.type).toBe("pd-balanced");
+  const old = pools.map((each) => ({ ...each, bootDisk: { ...each.bootDisk, type: "hyperdisk-balanced" } }));
+  expect(propose({ spec, observed: { ...others, pools: old }, basis: "state" }).steps).toEqual([]);
+});
