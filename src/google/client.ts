@@ -15,6 +15,8 @@ export interface Call {
   readonly quotaProject?: string;
   /** Statuses that are answered with undefined instead of an error. */
   readonly absent?: readonly number[];
+  /** True if the caller polls: the call is not retried, and waits only briefly for an answer. */
+  readonly polled?: boolean;
 }
 
 /** Sends authorized requests to Google's APIs. */
@@ -27,60 +29,81 @@ export interface GoogleClient {
 }
 
 const timeoutMs = 30_000;
-const attempts = 4;
+const polledTimeoutMs = 10_000;
+const failurePausesMs: readonly number[] = [500, 1_000, 2_000];
+/** Rate quotas refill every minute, so these pauses add up to more than that. */
+const rateLimitPausesMs: readonly number[] = [500, 1_000, 2_000, 4_000, 8_000, 15_000, 15_000, 15_000, 15_000];
 
 /**
  * A client with the access token of the environment (GOOGLE_OAUTH_ACCESS_TOKEN), else with application default
- * credentials. Reads and deletions are tried again, with growing pauses, when the API is overloaded or unreachable. After
- * `end`, no call goes on.
+ * credentials. Calls that hit a rate limit are tried again with growing pauses, and so are reads and deletions if the API
+ * fails or is unreachable. After `end`, no call goes on.
  */
-export function googleClient(env: Readonly<Record<string, string | undefined>>, end?: AbortSignal): GoogleClient {
+export function googleClient(
+  env: Readonly<Record<string, string | undefined>>,
+  end?: AbortSignal,
+  sleep: (ms: number) => Promise<void> = (ms) => pause(ms, end),
+): GoogleClient {
   const token = tokenSource(env["GOOGLE_OAUTH_ACCESS_TOKEN"]);
+  async function sendOnce(url: string, call: Call): Promise<Answer | undefined> {
+    const { method = "GET", body, contentType = "application/json", quotaProject, absent = [] } = call;
+    const headers = {
+      authorization: `Bearer ${await token()}`,
+      ...(body ? { "content-type": contentType } : {}),
+      ...(quotaProject ? { "x-goog-user-project": quotaProject } : {}),
+    };
+    const timeout = AbortSignal.timeout(call.polled ? polledTimeoutMs : timeoutMs);
+    const signal = AbortSignal.any([timeout, ...(end === undefined ? [] : [end])]);
+    const unreachable = (error: unknown): never => {
+      throw new UnreachableError(method, url, reasonOf(error));
+    };
+    const request = { method, headers, ...(body === undefined ? {} : { body }), signal };
+    const response = await fetch(url, request).catch(unreachable);
+    const text = await response.text().catch(unreachable);
+    if (response.ok) return { text, generation: response.headers.get("x-goog-generation") };
+    const error = refusal(response.status, method, url, text);
+    if (absent.includes(response.status) && !error.rateLimited) return undefined;
+    throw error;
+  }
   return {
     async send(url, call = {}) {
-      const { method = "GET", body, contentType = "application/json", quotaProject, absent = [] } = call;
-      const headers = {
-        authorization: `Bearer ${await token()}`,
-        ...(body ? { "content-type": contentType } : {}),
-        ...(quotaProject ? { "x-goog-user-project": quotaProject } : {}),
-      };
-      const request = () =>
-        fetch(url, {
-          method,
-          headers,
-          ...(body === undefined ? {} : { body }),
-          signal: AbortSignal.any([AbortSignal.timeout(timeoutMs), ...(end === undefined ? [] : [end])]),
-        });
-      const response = await (method === "GET" || method === "DELETE" ? patiently(request, end) : request()).catch(
-        (error: unknown) => {
-          throw new UnreachableError(method, url, reasonOf(error));
-        },
-      );
-      const text = await response.text();
-      if (absent.includes(response.status)) return undefined;
-      if (!response.ok) throw refusal(response.status, method, url, text);
-      return { text, generation: response.headers.get("x-goog-generation") };
+      for (let retries = 0; ; retries++) {
+        try {
+          return await sendOnce(url, call);
+        } catch (error) {
+          const pauseMs = retryPauses(error, call)[retries];
+          if (pauseMs === undefined || end?.aborted) throw error;
+          await sleep(pauseMs);
+        }
+      }
     },
   };
+}
+
+/** Returns the pauses between retries. A rate-limited call was not carried out, so any method may be repeated. */
+function retryPauses(error: unknown, { method = "GET", polled }: Call): readonly number[] {
+  if (polled || !(error instanceof GoogleError || error instanceof UnreachableError)) return [];
+  if (error instanceof GoogleError && error.rateLimited) return rateLimitPausesMs;
+  return error.transient && (method === "GET" || method === "DELETE") ? failurePausesMs : [];
+}
+
+/** Resolves after the time, or as soon as the signal is aborted. */
+function pause(ms: number, signal: AbortSignal | undefined): Promise<void> {
+  return new Promise((resolve) => {
+    const finish = (): void => {
+      clearTimeout(timer);
+      signal?.removeEventListener("abort", finish);
+      resolve();
+    };
+    const timer = setTimeout(finish, ms);
+    signal?.addEventListener("abort", finish);
+  });
 }
 
 /** `fetch` says only that it failed; why is in the cause. */
 function reasonOf(error: unknown): string {
   if (!(error instanceof Error)) return String(error);
   return error.cause instanceof Error ? error.cause.message : error.message;
-}
-
-async function patiently(request: () => Promise<Response>, end?: AbortSignal): Promise<Response> {
-  for (let attempt = 1; ; attempt++) {
-    try {
-      const response = await request();
-      if (attempt === attempts || (response.status !== 429 && response.status < 500)) return response;
-      await response.body?.cancel();
-    } catch (error) {
-      if (attempt === attempts || end?.aborted) throw error;
-    }
-    await new Promise((resolve) => setTimeout(resolve, 250 * 2 ** attempt));
-  }
 }
 
 function tokenSource(fromEnvironment: string | undefined): () => Promise<string> {

@@ -10,6 +10,10 @@ export class GoogleError extends Error {
   readonly status: number;
   /** Google's stable word for it, such as `resourceNotReady`; empty where there is none. */
   readonly reason: string;
+  /** True for a rate limit. Compute Engine answers it with 403, other APIs with 429. */
+  readonly rateLimited: boolean;
+  /** True if the same call may succeed later. */
+  readonly transient: boolean;
   readonly remedy: string;
 
   constructor(status: number, method: string, url: string, message: string, reason = "") {
@@ -18,8 +22,11 @@ export class GoogleError extends Error {
     this.name = "GoogleError";
     this.status = status;
     this.reason = reason;
+    this.rateLimited = status === 429 || (status === 403 && /^(?:user)?rateLimitExceeded$/i.test(reason));
+    this.transient = this.rateLimited || status >= 500;
     // The path has the project's ID, where the message may have only its number.
-    this.remedy = projectRefusal(`${pathname} ${message} ${reason}`)?.remedy ?? remedyFor(status);
+    this.remedy =
+      projectRefusal(`${pathname} ${message} ${reason}`)?.remedy ?? remedyFor(this.rateLimited ? 429 : status);
   }
 }
 
@@ -31,6 +38,8 @@ function remedyFor(status: number): string {
       return "The credentials do not have this permission. `quorate doctor FILE` names the command that grants it";
     case 404:
       return "Check that the project and the bucket in the cluster file exist";
+    case 429:
+      return "The project has reached a rate limit of this API, which all its clients share. Run the same command again in a few minutes, or request more quota";
     default:
       return "Run the same command again; if the error persists, see https://status.cloud.google.com";
   }
@@ -51,6 +60,7 @@ export class MissingBucketError extends Error {
 /** A Google API that gave no answer at all. */
 export class UnreachableError extends Error {
   readonly code = "google-unreachable";
+  readonly transient = true;
   readonly remedy =
     "Check the network, the proxies and the endpoints in the environment variables, then run the same command again";
 

@@ -19,9 +19,9 @@ export class Instances {
   }
 
   /** The value of a guest attribute, such as `quorate/status`; undefined when nothing was written or nobody is there. */
-  async guestAttribute(instance: InstanceId, path: string): Promise<string | undefined> {
+  async guestAttribute(instance: InstanceId, path: string, polled = false): Promise<string | undefined> {
     const url = `${this.#url(instance)}/getGuestAttributes?queryPath=${encodeURIComponent(path)}`;
-    const answer = await this.#client.send(url, { absent: [404] }).catch((error: unknown) => {
+    const answer = await this.#client.send(url, { absent: [404], polled }).catch((error: unknown) => {
       if (isNotRunning(error)) return undefined;
       throw error;
     });

@@ -16,7 +16,7 @@ export async function zonesOf(
   try {
     return await findZones(client, endpoints, region);
   } catch (error) {
-    if (error instanceof GoogleError && error.status === 403) return undefined;
+    if (error instanceof GoogleError && error.status === 403 && !error.rateLimited) return undefined;
     throw error;
   }
 }

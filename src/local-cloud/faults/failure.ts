@@ -20,7 +20,7 @@ export function faultError({ kind, late }: Fault, method: string, path: string):
   const target = /projects\/[^?]*/.exec(path)?.[0] ?? path;
   switch (kind) {
     case "too-many-requests":
-      return new CloudError(429, "rateLimitExceeded", busy);
+      return new CloudError(path.startsWith("/compute/") ? 403 : 429, "rateLimitExceeded", busy);
     case "internal-error":
     case "operation-fails":
       return new CloudError(500, kind === "internal-error" ? "backendError" : "internalError", internal);

@@ -1,6 +1,6 @@
 /** What can go wrong with a call, and what it looks like to the caller. */
 export const faultKinds = {
-  "too-many-requests": "429, with Retry-After where --retry-after says so",
+  "too-many-requests": "429, or 403 from Compute Engine; see --retry-after",
   "internal-error": "500",
   "bad-gateway": "502, a page of Google's front end",
   unavailable: "503",

@@ -11,7 +11,7 @@ describe("faults that are injected (D10)", () => {
   const exists = async (name: string) => (await holder.client.get(`${addresses}/${name}`)).status === 200;
 
   test.each<[FaultRequest, number, string | undefined, RegExp]>([
-    [{ kind: "too-many-requests" }, 429, "rateLimitExceeded", /Queries per minute/],
+    [{ kind: "too-many-requests" }, 403, "rateLimitExceeded", /Queries per minute/],
     [{ kind: "internal-error" }, 500, "backendError", /Internal error/],
     [{ kind: "unavailable" }, 503, "backendError", /currently unavailable/],
     [
