@@ -21,6 +21,15 @@ const OTHER_REFUSALS = /quotaExceeded|rateLimitExceeded/i;
 const UNAVAILABLE =
   /\bError 412: Supplied fingerprint|\bError (?:429|50[0234])\b|response code (?:429|50[0234])\b|\bEOF\b|connection reset by peer|connection refused|i\/o timeout|Client\.Timeout|TLS handshake timeout|INTERNAL_ERROR|Internal error\. Please try again/;
 
+const RATE_LIMIT = /rateLimitExceeded|RATE_LIMIT_EXCEEDED|Quota exceeded for quota metric .* per minute/i;
+const MISSING_ACCOUNT = /\bservice account \S+ (?:does not exist|was not found)/i;
+const NOT_READY = /resourceNotReady|RESOURCE_NOT_READY|The resource '[^']+' is not ready/;
+
+/** True if an error can take a minute or more to clear: rate quotas refill every minute, and IAM is eventually consistent. */
+export function clearsSlowly(diagnostic: TerraformDiagnostic): boolean {
+  return [RATE_LIMIT, MISSING_ACCOUNT, NOT_READY].some((pattern) => pattern.test(textOf(diagnostic)));
+}
+
 /** By urgency: the first kind that any error is of names the whole failure. */
 export const KINDS: readonly Kind[] = [
   {
@@ -130,6 +139,23 @@ export const KINDS: readonly Kind[] = [
     remedy:
       "Run the same command again: it imports what an interrupted run created. If the error persists, the identity that runs this command cannot read the resource: grant it access, or delete the resource if it is not this cluster's.",
     matches: (diagnostic) => /\balready exists?\b|alreadyExists/i.test(textOf(diagnostic)),
+  },
+  {
+    code: "not-ready",
+    remedy:
+      "If a pool's `serviceAccount` in the cluster file names this account, correct the address or create the account. A new account can take several minutes to become usable. Then run the same command again: it continues from here.",
+    matches: (diagnostic) => MISSING_ACCOUNT.test(textOf(diagnostic)),
+  },
+  {
+    code: "not-ready",
+    remedy: "Google is still working on the resource. Run the same command again later: it continues from here.",
+    matches: (diagnostic) => NOT_READY.test(textOf(diagnostic)),
+  },
+  {
+    code: "unavailable",
+    remedy:
+      "The project has reached a rate limit of this API, which all its clients share. Run the same command again in a few minutes: it continues from here.",
+    matches: (diagnostic) => RATE_LIMIT.test(textOf(diagnostic)),
   },
   {
     code: "unavailable",

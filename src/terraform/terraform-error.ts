@@ -55,6 +55,8 @@ export type TerraformErrorCode =
   | "in-use"
   /** Overload, a failure within Google, or no answer: it is transient. */
   | "unavailable"
+  /** A resource or service account cannot be used yet, as happens shortly after its creation. */
+  | "not-ready"
   /** The cloud has a resource of that name which the state does not know. */
   | "already-exists"
   /** Stopped on request or by a signal. */

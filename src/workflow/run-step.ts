@@ -3,6 +3,7 @@ import { traits } from "../plan/step.ts";
 import type { Watch } from "../probe/watch.ts";
 import type { ApplyEvent } from "../report/apply-event.ts";
 import { driftLines } from "../report/phrase/drift-phrase.ts";
+import { clearsSlowly } from "../terraform/failure-kinds.ts";
 import { TerraformError, type TerraformErrorCode } from "../terraform/terraform-error.ts";
 import { sameTopology } from "../topology/equal.ts";
 import type { Topology } from "../topology/topology.ts";
@@ -30,11 +31,13 @@ export interface StepRun {
 
 /** Pauses before Terraform is run again after a transient error, in milliseconds. */
 const retryPausesMs = [2_000, 10_000, 30_000];
+/** The same for errors that clear slowly: two minutes in all. */
+const longRetryPausesMs = [...retryPausesMs, 40_000, 40_000];
 /**
  * A call that was carried out, but answered with a failure, is made again and then finds what it has made. So does a plan
  * that comes after a state which could not be written.
  */
-const transient: readonly TerraformErrorCode[] = ["unavailable", "already-exists", "state-unsaved"];
+const transient: readonly TerraformErrorCode[] = ["unavailable", "not-ready", "already-exists", "state-unsaved"];
 
 /** Some changes take the provider two applies, such as narrowing a firewall rule that was open to the world. */
 const mostApplies = 2;
@@ -87,27 +90,29 @@ function needsAnnouncement(step: DetailedStep): boolean {
 }
 
 /** Retries transient Terraform errors with pauses; the final error names the step. */
-async function retryTransient(
-  step: DetailedStep,
-  { clock, signal, emit }: StepRun,
+export async function retryTransient(
+  step: Pick<DetailedStep, "id" | "title">,
+  { clock, signal, emit }: Pick<StepRun, "clock" | "signal" | "emit">,
   work: () => Promise<unknown>,
 ): Promise<void> {
-  for (const [attempt, pauseMs] of [...retryPausesMs, null].entries()) {
+  for (let attempt = 0; ; attempt++) {
     emit({ event: "phase-started", phase: "plan" });
     try {
       await work();
       return;
     } catch (error) {
       if (!(error instanceof TerraformError)) throw error;
-      if (pauseMs === null || signal.aborted || !transient.includes(error.code)) throw error.during(whereIn(step));
-      const again = `Trying again in ${pauseMs / 1000} s (${attempt + 1} of ${retryPausesMs.length})`;
+      const pauses = error.diagnostics.some(clearsSlowly) ? longRetryPausesMs : retryPausesMs;
+      const pauseMs = pauses[attempt];
+      if (pauseMs === undefined || signal.aborted || !transient.includes(error.code)) throw error.during(whereIn(step));
+      const again = `Trying again in ${pauseMs / 1000} s (${attempt + 1} of ${pauses.length})`;
       emit({ event: "message", text: `${error.message}\n${again}` });
       await clock.sleep(pauseMs, signal);
     }
   }
 }
 
-function whereIn({ id, title }: DetailedStep): string {
+function whereIn({ id, title }: Pick<DetailedStep, "id" | "title">): string {
   return `step ${id}, ${title.charAt(0).toLowerCase()}${title.slice(1)}`;
 }
 
