@@ -4,19 +4,30 @@ import { exists } from "../google/exists.ts";
 import { Instances } from "../google/instances.ts";
 import { listAll } from "../google/list.ts";
 import { projectApi } from "../google/project/project-api.ts";
+import type { ReadThrottle } from "../google/read-throttle.ts";
 import { zonesOf } from "../google/zones.ts";
 import { locate } from "../topology/resource-types.ts";
 import { statusAttribute } from "../topology/status-report.ts";
 import type { Cloud } from "../workflow/ports.ts";
 import { askObjections } from "./project/ask-limits.ts";
+import { groupError } from "./project/group-error.ts";
 
 const consoleLines = 20;
 
 /** The cloud that the endpoints name: Google's, or the local one. */
-export function liveCloud(project: string, client: GoogleClient, endpoints: Endpoints): Cloud {
+export function liveCloud(project: string, client: GoogleClient, endpoints: Endpoints, throttle?: ReadThrottle): Cloud {
   const instances = new Instances(client, endpoints);
   return {
-    readStatus: ({ name, zone }) => instances.guestAttribute({ project, zone, name }, statusAttribute),
+    readStatus: ({ name, zone }) => instances.guestAttribute({ project, zone, name }, statusAttribute, true),
+    throttleStatus: async (replicas, signal) =>
+      throttle?.wait(
+        replicas.map(({ name, zone }) => `${project}/${zone}/${name}`),
+        signal,
+      ),
+    groupError: async ({ name, zone }, since) => {
+      const url = `${endpoints.compute}projects/${project}/zones/${zone}/instanceGroupManagers/${name}/listErrors`;
+      return groupError(await listAll(client, url, { polled: true }), since);
+    },
     serialConsole: ({ name, zone }) => instances.serialConsole({ project, zone, name }, consoleLines),
     existing: async (planned) => {
       const location = locate(project, planned);

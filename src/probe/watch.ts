@@ -1,8 +1,18 @@
+import { isUserError, type UserError } from "../cluster/user-error.ts";
 import { parseStatus, type StatusReport } from "../topology/status-report.ts";
 import type { Instance } from "../topology/topology.ts";
 
-/** Fetches what a replica reports, as text; undefined when there is nothing. */
+/** Fetches what a replica reports, as text; undefined when there is nothing. An error that may clear has `transient: true`. */
 export type ReadStatus = (replica: Instance) => Promise<string | undefined>;
+
+/** Waits until the reports of these replicas may be read again. Returns false if the wait was aborted. */
+type Throttle = (replicas: readonly Instance[]) => Promise<boolean>;
+
+interface Seen {
+  readonly report: StatusReport;
+  readonly lookedAt: number;
+  readonly advancedAt: number | undefined;
+}
 
 /** Reports that are known to be of now, by replica name. Who is missing is unknown, and unknown is not healthy. */
 export type Snapshot = ReadonlyMap<string, StatusReport>;
@@ -20,21 +30,46 @@ const freshMs = 45_000;
 export class Watch {
   readonly #read: ReadStatus;
   readonly #now: () => number;
-  readonly #seen = new Map<string, { sequence: number; lookedAt: number; advancedAt: number | undefined }>();
+  readonly #throttle: Throttle | undefined;
+  readonly #seen = new Map<string, Seen>();
+  #unreadable: ReadonlyMap<string, UserError> = new Map();
 
-  constructor(read: ReadStatus, now: () => number) {
+  constructor(read: ReadStatus, now: () => number, throttle?: Throttle) {
     this.#read = read;
     this.#now = now;
+    this.#throttle = throttle;
   }
 
+  /** The replicas that are missing from the last snapshot because their read failed, each with its error. */
+  get unreadable(): ReadonlyMap<string, UserError> {
+    return this.#unreadable;
+  }
+
+  /**
+   * Reads all reports once. After a transient error, a replica's last report counts for as long as it is fresh, so that one
+   * lost answer does not hide a replica that disagrees with the others. Other errors are thrown.
+   */
   async look(replicas: readonly Instance[]): Promise<Snapshot> {
-    const reports = await Promise.all(replicas.map(async (replica) => [replica, await this.#read(replica)] as const));
+    if (this.#throttle !== undefined && !(await this.#throttle(replicas))) return new Map();
+    const answers = await Promise.all(
+      replicas.map(async (replica) => [replica.name, await this.#read(replica).catch(transientError)] as const),
+    );
     const fresh = new Map<string, StatusReport>();
-    for (const [replica, text] of reports) {
-      const report = text === undefined ? undefined : parseStatus(text);
-      if (report?.name === replica.name && this.#isFresh(report)) fresh.set(replica.name, report);
+    const unreadable = new Map<string, UserError>();
+    for (const [name, answer] of answers) {
+      const failed = typeof answer === "object";
+      const seen = failed ? this.#seen.get(name) : this.#record(name, answer);
+      if (seen?.advancedAt !== undefined && this.#now() - seen.advancedAt <= freshMs) fresh.set(name, seen.report);
+      else if (failed) unreadable.set(name, answer);
     }
+    this.#unreadable = unreadable;
     return fresh;
+  }
+
+  /** Throws the read's error if none of these replicas could be read: that says nothing about their health. */
+  requireReadable(replicas: readonly Instance[]): void {
+    const errors = replicas.flatMap(({ name }) => this.#unreadable.get(name) ?? []);
+    if (errors.length > 0 && errors.length === replicas.length) throw errors[0];
   }
 
   /**
@@ -60,12 +95,21 @@ export class Watch {
     this.#seen.delete(name);
   }
 
-  #isFresh({ name, sequence }: StatusReport): boolean {
+  #record(name: string, text: string | undefined): Seen | undefined {
+    const report = text === undefined ? undefined : parseStatus(text);
+    if (report?.name !== name) return undefined;
     const now = this.#now();
     const before = this.#seen.get(name);
-    const moved = before !== undefined && before.sequence !== sequence && now - before.lookedAt <= freshMs;
-    const advancedAt = moved ? now : before?.advancedAt;
-    this.#seen.set(name, { sequence, lookedAt: now, advancedAt });
-    return advancedAt !== undefined && now - advancedAt <= freshMs;
+    const moved =
+      before !== undefined && before.report.sequence !== report.sequence && now - before.lookedAt <= freshMs;
+    const seen = { report, lookedAt: now, advancedAt: moved ? now : before?.advancedAt };
+    this.#seen.set(name, seen);
+    return seen;
   }
+}
+
+/** Returns a transient error, and throws any other. */
+function transientError(error: unknown): UserError {
+  if (isUserError(error) && "transient" in error && error.transient === true) return error;
+  throw error;
 }

@@ -4,7 +4,6 @@ import { desiredControlPlane } from "../constructs/desired.ts";
 import { stackSettings } from "../constructs/synth.ts";
 import type { Plan } from "../plan/plan.ts";
 import { type ChangeRequest, deletesCluster } from "../plan/request.ts";
-import { Watch } from "../probe/watch.ts";
 import type { ApplyEvent } from "../report/apply-event.ts";
 import { leftLines } from "../report/phrase/left-phrase.ts";
 import type { Terraform, TerraformOptions } from "../terraform/terraform.ts";
@@ -22,7 +21,7 @@ import { unlockCommand } from "./lock/unlock-command.ts";
 import { observeLive, observeStored } from "./observe-live.ts";
 import { withOrphans } from "./orphans.ts";
 import type { Cloud, Owner, SteadyClock, Storage } from "./ports.ts";
-import { primeReports, readReports } from "./read-reports.ts";
+import { primeReports, readReports, watchReports } from "./read-reports.ts";
 import { proposeWithinProject } from "./refusals/project-limits.ts";
 import { RunError } from "./run-error.ts";
 import { runDeletionStep, runStep } from "./run-step.ts";
@@ -124,10 +123,7 @@ async function applyLocked(options: ApplyOptions, lock: ApplyLock): Promise<Plan
     onTainted: () => lock.leave(),
     zones: instanceSpecs(spec).map((each) => each.spec.zone),
   });
-  const watch = new Watch(
-    (replica) => cloud.readStatus(replica),
-    () => clock.now(),
-  );
+  const watch = watchReports(cloud, clock, signal);
   emit({ event: "phase-started", phase: "init" });
   await Promise.all([workspace.open(), primeReports(watch, storage)]);
   emit({ event: "phase-started", phase: "refresh" });

@@ -30,10 +30,23 @@ export interface Storage {
   readonly backendConfig: Readonly<Record<string, string>>;
 }
 
+/** Why a managed instance group could not create an instance. */
+export interface GroupError {
+  readonly message: string;
+  /** Undefined if the cause is of no known kind. */
+  readonly remedy: string | undefined;
+  /** True if waiting does not help. */
+  readonly permanent: boolean;
+}
+
 /** The live cloud, as far as it is asked beside Terraform. */
 export interface Cloud {
   /** What a replica's agent reports, as text. */
   readStatus(replica: Instance): Promise<string | undefined>;
+  /** Waits until `readStatus` may be called for each of these replicas, or until the signal is aborted. */
+  throttleStatus?(replicas: readonly Instance[], signal: AbortSignal): Promise<void>;
+  /** Returns why a managed group fails to create instances, if it does. Errors before `since` are never permanent. */
+  groupError?(group: { readonly name: string; readonly zone: string }, since: number): Promise<GroupError | undefined>;
   /** The last lines of a replica's serial console. */
   serialConsole(replica: Instance): Promise<string[]>;
   /** Terraform's import ID of a resource that exists already, undefined for one that does not. */

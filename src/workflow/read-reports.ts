@@ -1,9 +1,9 @@
-import type { Snapshot, Watch } from "../probe/watch.ts";
+import { type Snapshot, Watch } from "../probe/watch.ts";
 import type { ApplyEvent } from "../report/apply-event.ts";
 import { allInstances } from "../topology/fleet.ts";
 import type { Topology } from "../topology/topology.ts";
 import { observeStored } from "./observe-live.ts";
-import type { Clock, Storage } from "./ports.ts";
+import type { Clock, Cloud, Storage } from "./ports.ts";
 
 interface Surroundings {
   readonly clock: Clock;
@@ -12,7 +12,21 @@ interface Surroundings {
 }
 
 const withinMs = 30_000;
+/** The extra time if reads fail. Rate quotas refill every minute, and a report counts only when it was read twice. */
+const retryMs = 75_000;
 const pauseMs = 500;
+
+/** Returns a watch that reads reports no faster than the cloud allows. */
+export function watchReports(cloud: Cloud, clock: Clock, signal: AbortSignal = new AbortController().signal): Watch {
+  return new Watch(
+    (replica) => cloud.readStatus(replica),
+    () => clock.now(),
+    async (replicas) => {
+      await cloud.throttleStatus?.(replicas, signal);
+      return !signal.aborted;
+    },
+  );
+}
 
 /**
  * Reads the reports of all replicas in the stored state for the first time. A report counts only after it has changed, so
@@ -35,8 +49,18 @@ export async function readReports(
   const instances = allInstances(topology);
   if (instances.length === 0) return null;
   emit({ event: "phase-started", phase: "reports" });
-  return watch.waitForReports(instances, withinMs, async () => {
+  let hasFailed = false;
+  const pause = async (): Promise<boolean> => {
+    hasFailed ||= watch.unreadable.size > 0;
     await clock.sleep(pauseMs, signal);
     return !signal.aborted;
-  });
+  };
+  const first = await watch.waitForReports(instances, withinMs, pause);
+  if (!hasFailed || first.size === instances.length || signal.aborted) return first;
+  const snapshot = await watch.waitForReports(instances, retryMs, pause);
+  if (signal.aborted) return snapshot;
+  watch.requireReadable(instances);
+  for (const [name, { message }] of watch.unreadable)
+    emit({ event: "message", text: `The health of ${name} is unknown: ${message}` });
+  return snapshot;
 }

@@ -21,6 +21,8 @@ export type RunErrorCode =
   /** Terraform's plan of a step holds more than was reviewed (R8). */
   | "unreviewed-change"
   | "gate-timeout"
+  /** A quota or a policy keeps a managed instance group from creating its nodes. */
+  | "group-failed"
   | "interrupted"
   /** A step was applied, but the state shows another topology. */
   | "unexpected-topology"

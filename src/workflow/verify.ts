@@ -4,14 +4,14 @@ import { desiredControlPlane } from "../constructs/desired.ts";
 import { stackSettings } from "../constructs/synth.ts";
 import type { DetailedStep, Plan } from "../plan/plan.ts";
 import { type ChangeRequest, deletesCluster } from "../plan/request.ts";
-import { type Snapshot, Watch } from "../probe/watch.ts";
+import type { Snapshot } from "../probe/watch.ts";
 import type { ApplyEvent } from "../report/apply-event.ts";
 import type { Terraform } from "../terraform/terraform.ts";
 import type { Topology } from "../topology/topology.ts";
 import { observeLive, observeStored } from "./observe-live.ts";
 import { planStep } from "./plan-step.ts";
 import type { Clock, Cloud, Storage } from "./ports.ts";
-import { primeReports, readReports } from "./read-reports.ts";
+import { primeReports, readReports, watchReports } from "./read-reports.ts";
 import { proposeWithinProject } from "./refusals/project-limits.ts";
 import { unreviewedChange } from "./refusals/unreviewed-change.ts";
 import { stateToRead } from "./state-to-read.ts";
@@ -72,10 +72,7 @@ async function verifyIn(options: VerifyOptions): Promise<Verified> {
     cloud,
     zones: instanceSpecs(spec).map((each) => each.spec.zone),
   });
-  const watch = new Watch(
-    (replica) => cloud.readStatus(replica),
-    () => clock.now(),
-  );
+  const watch = watchReports(cloud, clock, signal);
   emit({ event: "phase-started", phase: "init" });
   await Promise.all([workspace.open(), primeReports(watch, copy)]);
   emit({ event: "phase-started", phase: "refresh" });

@@ -1,19 +1,22 @@
 import { clip, printable } from "../cluster/printable.ts";
 import type { Gate } from "../plan/gate.ts";
 import { judge, watched } from "../probe/gate.ts";
+import { nodesLeft } from "../probe/nodes-left.ts";
 import type { Snapshot, Watch } from "../probe/watch.ts";
 import type { ApplyEvent } from "../report/apply-event.ts";
 import { allInstances, enrolled, serving } from "../topology/fleet.ts";
+import { gceName, groupName } from "../topology/names.ts";
 import { hasInternalAddress } from "../topology/settings.ts";
 import type { Topology } from "../topology/topology.ts";
 import { addOnNames } from "../topology/workloads/add-ons.ts";
 import { chartNames } from "../topology/workloads/charts.ts";
 import { sizesOfGroups } from "../topology/workloads/pools.ts";
-import type { Clock, Cloud } from "./ports.ts";
+import type { Clock, Cloud, GroupError } from "./ports.ts";
 import { RunError } from "./run-error.ts";
 
 const firstPauseMs = 250;
 const longestPauseMs = 10_000;
+const groupErrorsEveryMs = 30_000;
 const consoleLines = 20;
 /** Characters. */
 const longestLine = 400;
@@ -39,7 +42,7 @@ export interface GateWait {
 /**
  * Waits until each of the gates has held, one after the other. What was seen when one held is what the next is judged by
  * first. Throws a RunError with the subject's last serial-console lines where one does not hold within the time-out, or when
- * the signal is aborted.
+ * the signal is aborted. The time-out restarts whenever a gate has fewer nodes left than ever before.
  */
 export async function waitGates(wait: GateWait): Promise<void> {
   let seen: Snapshot | undefined;
@@ -51,7 +54,12 @@ async function waitGate(gate: Gate, wait: GateWait, seen: Snapshot | undefined):
   const { check, subject } = gate;
   const replicas = watched(topology, gates);
   const start = clock.now();
+  let progressAt = start;
+  let fewestLeft: number | undefined;
+  let askedAt = start;
+  let cause: GroupError | undefined;
   let snapshot = seen ?? (await watch.look(replicas));
+  if (signal.aborted) throw interrupted();
   for (let pause = firstPauseMs; ; pause = Math.min(longestPauseMs, pause * 2)) {
     const waitedMs = clock.now() - start;
     const { members, settings } = topology;
@@ -62,32 +70,71 @@ async function waitGate(gate: Gate, wait: GateWait, seen: Snapshot | undefined):
     const addOns = new Map(topology.replicas.map((each) => [each.name, addOnNames(each)]));
     const groups = new Map((topology.pools ?? []).flatMap(sizesOfGroups));
     const kept = { apiServers, addOns, charts: chartNames(topology.replicas) };
-    const reason = judge(gate, { members, servers, etcdServers, ...kept, groups, ...names, snapshot, waitedMs });
+    const view = { members, servers, etcdServers, ...kept, groups, ...names, snapshot, waitedMs };
+    const unmet = judge(gate, view);
     const elapsedSeconds = waitedMs / 1000;
-    if (reason === undefined) {
+    if (unmet === undefined) {
       emit({ event: "gate-passed", check, subject, elapsedSeconds });
       return snapshot;
     }
-    if (signal.aborted) throw interrupted();
-    if (waitedMs >= timeoutMs) throw await timedOut(gate, wait, reason);
+    const left = nodesLeft(gate, view);
+    if (left !== undefined) {
+      if (left < (fewestLeft ?? left)) progressAt = clock.now();
+      fewestLeft = Math.min(left, fewestLeft ?? left);
+    }
+    const isOverdue = clock.now() - progressAt >= timeoutMs;
+    if (check === "nodes-ready" && (isOverdue || clock.now() - askedAt >= groupErrorsEveryMs)) {
+      askedAt = clock.now();
+      // The group's errors only explain the wait, so a failure to list them must not end it.
+      cause = await askGroup(subject, wait, start).catch(() => cause);
+    }
+    const reason = [
+      unmet,
+      ...(cause === undefined ? [] : [`the group reports ${consoleLine(cause.message)}`]),
+      ...[...watch.unreadable].map(([name, { message }]) => `${name} cannot be read: ${consoleLine(message)}`),
+    ].join("; ");
+    if (cause?.permanent && cause.remedy !== undefined)
+      throw new RunError("group-failed", `${subject} cannot create its nodes: ${reason}`, cause.remedy);
+    if (isOverdue) {
+      const remedy = cause?.remedy ?? [...watch.unreadable.values()][0]?.remedy;
+      throw await timedOut(gate, wait, progressAt > start ? `no further progress; ${reason}` : reason, remedy);
+    }
     emit({ event: "gate-waiting", check, subject, reason, elapsedSeconds });
     await clock.sleep(pause, signal);
     snapshot = await watch.look(replicas);
+    if (signal.aborted) throw interrupted();
   }
+}
+
+/** Returns the error to report for a pool's group, such as `general-b`. */
+async function askGroup(group: string, { topology, cloud }: GateWait, since: number): Promise<GroupError | undefined> {
+  for (const pool of topology.pools ?? []) {
+    const zone = Object.keys(pool.nodes).find((each) => groupName(pool.name, each) === group);
+    if (zone === undefined) continue;
+    const name = gceName.poolIn(topology.settings.name, pool.name, zone);
+    return cloud.groupError?.({ name, zone }, since);
+  }
+  return undefined;
 }
 
 export function interrupted(): RunError {
   return new RunError("interrupted", "The run was interrupted", "Run the same command again: it continues from here");
 }
 
-async function timedOut(gate: Gate, { topology, cloud, timeoutMs }: GateWait, reason: string): Promise<RunError> {
+async function timedOut(
+  gate: Gate,
+  { topology, cloud, timeoutMs }: GateWait,
+  reason: string,
+  remedy: string | undefined,
+): Promise<RunError> {
   const replica = allInstances(topology).find(({ name }) => name === gate.subject);
   // The error must name the gate that did not hold, even if the console may not be read.
   const lines = replica === undefined ? [] : await cloud.serialConsole(replica).catch(() => []);
   return new RunError(
     "gate-timeout",
     `${gate.check} of ${gate.subject} timed out after ${timeoutMs / 1000} s: ${reason}`,
-    remedies[gate.check] ??
+    remedy ??
+      remedies[gate.check] ??
       "Find the cause on the replica, then run the same command again: it continues from this step",
     lines.length > 0 ? [`Serial console of ${gate.subject}:`, ...lines.slice(-consoleLines).map(consoleLine)] : [],
   );

@@ -3,7 +3,7 @@ import { type ClusterFile, specOf } from "../../adapters/cluster-files.ts";
 import type { ClusterSpec } from "../../cluster/cluster-spec.ts";
 import { isUserError } from "../../cluster/user-error.ts";
 import { healthOf } from "../../probe/health.ts";
-import { Watch } from "../../probe/watch.ts";
+import type { Watch } from "../../probe/watch.ts";
 import type { ClusterStatus } from "../../report/json/status-document.ts";
 import { clusterStatus, unseenStatus } from "../../report/status/cluster-status.ts";
 import { apiEndpoint } from "../../topology/cluster-metadata.ts";
@@ -12,6 +12,7 @@ import type { Topology } from "../../topology/topology.ts";
 import { existingCluster } from "../../workflow/existing-cluster.ts";
 import { lockStatus } from "../../workflow/lock/lock-status.ts";
 import type { Clock, Storage } from "../../workflow/ports.ts";
+import { watchReports } from "../../workflow/read-reports.ts";
 import { storedResources } from "../../workflow/stored-resources.ts";
 
 /** Agents report every ten seconds, and a report counts only after the next one. */
@@ -37,8 +38,7 @@ export class ClusterLook {
     this.#file = file.file;
     this.#spec = specOf(file);
     this.#storage = access.storage(this.#spec);
-    const cloud = access.cloud(this.#spec);
-    this.#watch = new Watch((replica) => cloud.readStatus(replica), clock.now);
+    this.#watch = watchReports(access.cloud(this.#spec), clock);
     this.#clock = clock;
   }
 
@@ -52,10 +52,12 @@ export class ClusterLook {
         return true;
       });
       this.#withinMs = 0;
+      this.#watch.requireReadable(topology.replicas);
+      const { unreadable } = this.#watch;
       const endpoint = apiEndpoint(await storedResources(this.#storage));
       const lock = await lockStatus(this.#storage);
       const health = healthOf(topology, reports);
-      return { status: clusterStatus(subject, { topology, health, reports, endpoint, lock }), topology };
+      return { status: clusterStatus(subject, { topology, health, reports, unreadable, endpoint, lock }), topology };
     } catch (error) {
       if (!isUserError(error)) throw error;
       return { status: unseenStatus(subject, error), topology: undefined };

@@ -81,6 +81,7 @@ export const computeMethods = {
     ...autoHealing,
   ],
   "compute.instanceGroupManagers.list": ["compute.instanceGroupManagers.list"],
+  "compute.instanceGroupManagers.listErrors": ["compute.instanceGroupManagers.get"],
   "compute.instanceGroupManagers.listManagedInstances": [
     "compute.instanceGroupManagers.get",
     "compute.instanceGroupManagers.list",

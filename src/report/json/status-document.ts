@@ -14,6 +14,10 @@ const replica = z
       .describe(
         "healthy: its etcd member (if any) votes and has no alarm, and its API server (if any) is ready. unknown: it does not report.",
       ),
+    readError: z
+      .string()
+      .optional()
+      .describe("Why Google's API did not return its report. Its health is unknown then."),
     role: z
       .enum(["leader", "follower", "learner", "none"])
       .nullable()

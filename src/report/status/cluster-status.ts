@@ -24,6 +24,8 @@ export interface Seen {
   readonly health: NonNullable<Health>;
   /** Fresh reports, by replica. */
   readonly reports: ReadonlyMap<string, StatusReport>;
+  /** Why reports could not be read, by replica. */
+  readonly unreadable?: ReadonlyMap<string, Error>;
   readonly endpoint: { readonly address: string; readonly port: number } | undefined;
   readonly lock: LockStatus | null;
 }
@@ -32,7 +34,8 @@ export interface Seen {
 const missing: readonly (string | undefined)[] = ["no-state", "half-created", "unusable-state"];
 
 /** How a cluster is that was seen. */
-export function clusterStatus(subject: Subject, { topology, health, reports, endpoint, lock }: Seen): ClusterStatus {
+export function clusterStatus(subject: Subject, seen: Seen): ClusterStatus {
+  const { topology, health, reports, endpoint, lock } = seen;
   const { replicas, etcdNodes = [] } = topology;
   const leader = [...reports.values()].find(({ role }) => role === "leader");
   const voters = [...(leader?.voters ?? topology.members)];
@@ -48,8 +51,8 @@ export function clusterStatus(subject: Subject, { topology, health, reports, end
     kubernetesVersions: distinct(replicas.map(({ kubernetesVersion }) => kubernetesVersion)),
     etcdVersions: distinct(instancesOf(topology).flatMap(({ instance }) => instance.etcdVersion ?? [])),
     voters,
-    replicas: replicas.map((replica) => instanceStatus(replica, health, reports.get(replica.name))),
-    etcdNodes: etcdNodes.map((node) => instanceStatus(node, health, reports.get(node.name))),
+    replicas: replicas.map((replica) => instanceStatus(replica, seen)),
+    etcdNodes: etcdNodes.map((node) => instanceStatus(node, seen)),
     pools: (topology.pools ?? []).map((pool) => ({
       name: pool.name,
       nodes: sizeOf(pool),
@@ -108,15 +111,14 @@ function complete(
   return { ...status, summary: conditionPhrase(status) };
 }
 
-function instanceStatus(
-  { name, zone }: Instance,
-  health: NonNullable<Health>,
-  report: StatusReport | undefined,
-): ReplicaStatus {
+function instanceStatus({ name, zone }: Instance, { health, reports, unreadable }: Seen): ReplicaStatus {
+  const report = reports.get(name);
+  const error = unreadable?.get(name);
   return {
     name,
     zone,
     health: health[name] ?? "unknown",
+    ...(error && { readError: error.message }),
     role: report?.role ?? null,
     apiReady: report?.apiReady ?? null,
     acceptsEndpoint: report?.acceptsEndpoint ?? null,

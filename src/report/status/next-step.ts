@@ -39,6 +39,7 @@ const rules: readonly ((status: ClusterStatus, now: number) => NextStep | undefi
   shrinkDatabase,
   finishChange,
   mendReplica,
+  waitForGoogle,
   renewCertificates,
   findNodes,
 ];
@@ -96,11 +97,22 @@ function finishChange({ file, lock, orphans }: ClusterStatus): NextStep | undefi
 }
 
 function mendReplica(status: ClusterStatus): NextStep | undefined {
-  const unhealthy = instancesOf(status).find(({ health }) => health !== "healthy");
+  const unhealthy = instancesOf(status).find(
+    ({ health, readError }) => health !== "healthy" && readError === undefined,
+  );
   if (unhealthy === undefined) return undefined;
   return {
     says: `Check the serial console of ${unhealthy.name}. If it stays unhealthy, replace it:`,
     commands: [consoleCommand(unhealthy, status), fileCommand("replace", status.file, unhealthy.name)],
+  };
+}
+
+function waitForGoogle(status: ClusterStatus): NextStep | undefined {
+  const unread = instancesOf(status).filter(({ readError }) => readError !== undefined);
+  if (unread.length === 0) return undefined;
+  return {
+    says: `Google's API gives no report of ${namesOf(unread)}, which may still be running. See https://status.cloud.google.com. To watch the cluster:`,
+    commands: [fileCommand("status", status.file, "--watch")],
   };
 }
 

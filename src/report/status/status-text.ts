@@ -78,7 +78,7 @@ function instanceLines(status: ClusterStatus, topology: Topology | undefined, pa
     const said = etcdNodes.includes(instance)
       ? nodePhrase(instance)
       : reportPhrase(instance, balanced, etcdNodes.length === 0);
-    return `${indent}${printable(instance.name).padEnd(width)}  ${health}  ${said}`;
+    return `${indent}${printable(instance.name).padEnd(width)}  ${health}  ${instance.readError === undefined ? said : `cannot be read: ${printable(instance.readError)}`}`;
   });
 }
 

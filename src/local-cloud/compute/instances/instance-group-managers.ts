@@ -89,6 +89,8 @@ export const instanceGroupManagers: Collection<InstanceGroupManager> = {
     },
   },
   questions: {
+    // Local groups always get their instances, and Google omits an empty list.
+    listErrors: () => ({}),
     listManagedInstances: (store, manager) => {
       const managedInstances = manager.names.map((name) => {
         const key = instanceKey(manager, name);

@@ -1,0 +1,14 @@
+import type { Gate } from "../plan/gate.ts";
+import { readyNodes } from "../topology/workloads/pools.ts";
+import type { View } from "./view.ts";
+
+/** Returns how many nodes a gate still waits for; undefined if it counts no nodes, or no replica reports them. */
+export function nodesLeft({ check, subject }: Gate, { groups, snapshot }: View): number | undefined {
+  const reports = [...snapshot.values()];
+  if (check === "nodes-drained") {
+    const counts = reports.flatMap(({ draining }) => draining?.[subject]?.nodes ?? []);
+    return counts.length === 0 ? undefined : Math.max(...counts);
+  }
+  const ready = check === "nodes-ready" ? readyNodes([subject], reports) : null;
+  return ready === null ? undefined : (groups.get(subject) ?? 0) - ready;
+}
