@@ -105,7 +105,7 @@ inputs:
     default: "900"
   terraform-version:
     description: >-
-      The Terraform release to use. The action installs it if the runner does not have it; this needs `unzip`. If empty,
+      The Terraform release to use. The action installs it if the runner does not have it. If empty,
       the action uses the Terraform or OpenTofu on the runner, or installs Terraform 1.11.4 if there is neither.
     required: false
     default: ""
