@@ -4,7 +4,7 @@ import type { Collection } from "../collection.ts";
 import { setLabels } from "../labels.ts";
 import { requireRunnable } from "../machine-types.ts";
 import { claimInternalIp, freeInternalIp } from "../network/ip-allocation.ts";
-import { requireNetwork } from "../network/network.ts";
+import { findNetwork } from "../network/network.ts";
 import { defaultSubnetwork, requireSubnetwork } from "../network/subnetworks.ts";
 import { parseBody, placeOf, referenceKey, regionOf } from "../resource.ts";
 import { identify, type Write } from "../write.ts";
@@ -109,7 +109,8 @@ function newInterface(write: Write, user: string, nic: InstanceBody["networkInte
   );
   if (regionOf(placeOf(subnetwork.key)) !== regionOf(place))
     throw invalid(`${field}.subnetwork`, subnetwork.key, "The subnetwork must be in the instance's region.");
-  const network = requireNetwork(
+  const network = findNetwork(
+    store,
     nic.network ? referenceKey(`${field}.network`, nic.network, place.project) : subnetwork.network,
   );
   if (network !== subnetwork.network) throw notFound(subnetwork.key);

@@ -5,15 +5,17 @@ import { placeOf } from "../resource.ts";
 /** When every project's network was made, with all that belongs to it. */
 export const networkCreated = "2024-01-01T00:00:00.000-07:00";
 
-/** The only network that a project can have is `default`, with a subnetwork `default` in every region. Checks the name alone. */
-export function requireNetwork(key: string): string {
-  if (!/^projects\/[^/]+\/global\/networks\/default$/.test(key)) throw notFound(key);
-  return key;
+/** True if a network is `default`, which is in auto mode. Every other network is in custom mode. */
+export function isAutoMode(key: string): boolean {
+  return /^projects\/[^/]+\/global\/networks\/default$/.test(key);
 }
 
 /** Returns `key` if that network exists. Throws CloudError: 404. */
 export function findNetwork(store: Store, key: string): string {
-  if (!hasDefaultNetwork(store, placeOf(requireNetwork(key)).project)) throw notFound(key);
+  const exists = isAutoMode(key)
+    ? hasDefaultNetwork(store, placeOf(key).project)
+    : store.networks.get(key) !== undefined;
+  if (!exists) throw notFound(key);
   return key;
 }
 

@@ -4,7 +4,7 @@ import type { Collection } from "../collection.ts";
 import { regionNames } from "../region.ts";
 import { keyOf, link, parseBody, placeOf, type Resource, resourceName } from "../resource.ts";
 import { identify } from "../write.ts";
-import { beganWithNetwork, networkCreated } from "./network.ts";
+import { beganWithNetwork, isAutoMode, networkCreated } from "./network.ts";
 import { defaultSubnetwork } from "./subnetworks.ts";
 
 const networkBody = z.looseObject({ name: resourceName, autoCreateSubnetworks: z.boolean().optional() });
@@ -21,17 +21,20 @@ export const networks: Collection<Resource> = {
   },
   create: (write, body) => {
     const { name, autoCreateSubnetworks } = parseBody(networkBody, body);
-    if (name !== "default" || autoCreateSubnetworks !== true)
-      throw notImplemented("POST", `${keyOf(write.place, "networks", name)} (only 'default', in auto mode)`);
+    if (autoCreateSubnetworks !== (name === "default"))
+      throw notImplemented(
+        "POST",
+        `${keyOf(write.place, "networks", name)} (only 'default' in auto mode, and others in custom mode)`,
+      );
     return identify(write, "networks", name);
   },
   view: (store, { key, id }) => {
     const place = placeOf(key);
-    const given = regionNames().map((region) => defaultSubnetwork(place.project, region));
+    const given = isAutoMode(key) ? regionNames().map((region) => defaultSubnetwork(place.project, region)) : [];
     const made = store.subnetworks.values().filter(({ network }) => network === key);
     return {
       selfLinkWithId: link(keyOf(place, "networks", id)),
-      autoCreateSubnetworks: true,
+      autoCreateSubnetworks: isAutoMode(key),
       mtu: 1460,
       routingConfig: { routingMode: "REGIONAL" },
       networkFirewallPolicyEnforcementOrder: "AFTER_CLASSIC_FIREWALL",

@@ -6,7 +6,7 @@ import { subnetworkUsers } from "../in-use.ts";
 import { automaticRange, regionNames } from "../region.ts";
 import { fingerprint, keyOf, link, type Place, parseBody, placeOf, referenceKey, regionOf } from "../resource.ts";
 import { identify } from "../write.ts";
-import { findNetwork, hasDefaultNetwork, networkCreated } from "./network.ts";
+import { findNetwork, hasDefaultNetwork, isAutoMode, networkCreated } from "./network.ts";
 import { type Subnetwork, subnetworkBody } from "./subnetwork.ts";
 
 /** Where networks of the automatic mode make their subnetworks, now and in regions to come. */
@@ -24,7 +24,7 @@ export const subnetworks: Collection<Subnetwork> = {
     const refused = (why: string) => invalid("resource.ipCidrRange", request.ipCidrRange, why);
     const range = parseCidr(request.ipCidrRange);
     if (range === undefined || range.first % range.size !== 0) throw refused("Must be a valid CIDR range.");
-    if (overlap(range, rangeOf({ ipCidrRange: automaticRanges })))
+    if (isAutoMode(network) && overlap(range, rangeOf({ ipCidrRange: automaticRanges })))
       throw refused(`Subnetworks in auto subnet mode networks cannot overlap with ${automaticRanges}.`);
     const [other] = write.store.subnetworks
       .values()
