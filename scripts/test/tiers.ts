@@ -2,6 +2,7 @@ import { readdir, stat } from "node:fs/promises";
 import { join } from "node:path";
 import { ensureGoogleProvider } from "../ensure-google-provider.ts";
 import { ensureCoreDns, ensureHelm, ensureKubernetes } from "../kubernetes/programs.ts";
+import { ensurePackages } from "../lab/packages.ts";
 import { defaultProvider, git, go, type Prerequisite, python, root, terraform } from "../prerequisites.ts";
 import { installOnce, MissingProgramError } from "../python/install-once.ts";
 import { type Check, fail, pass, type Runner, skip } from "./runner.ts";
@@ -31,6 +32,10 @@ const bundle: Check = ["Bundle", buildBundle];
 const leanProvider: Check = ["The lean google provider", () => ensureGoogleProvider({ log }).then(() => pass)];
 const helm: Check = ["Helm", () => ensureHelm({ log }).then(() => pass)];
 const coreDns: Check = ["CoreDNS", async () => (isRoot ? ensureCoreDns({ log }).then(() => pass) : skip)];
+const shellcheck: Check = [
+  "ShellCheck",
+  async () => (isRoot ? ensurePackages(log, { "/usr/bin/shellcheck": "shellcheck" }).then(() => pass) : skip),
+];
 const lab: Check = [
   "Kubernetes, etcd and the lab",
   (run) => (isRoot ? run.command(node, "scripts/ensure-lab.ts") : ensureKubernetes({ log }).then(() => pass)),
@@ -62,7 +67,7 @@ export const tiers: Readonly<Record<string, Tier>> = {
   },
   integration: {
     needs: [terraform, defaultProvider, git, go, python],
-    setUp: [bundle, leanProvider, lab, helm, coreDns],
+    setUp: [bundle, leanProvider, lab, helm, coreDns, shellcheck],
     checks: [
       [
         "Integration tests",

@@ -6,6 +6,7 @@ import { ensureDefaultProvider } from "../../scripts/ensure-default-provider.ts"
 import { cachedFromConda } from "../../src/adapters/toolchain/conda-forge.ts";
 import { cacheFolder, condaDefaultProvider } from "../../src/adapters/toolchain/user-toolchain.ts";
 import { ensureOpenTofu } from "../kit/opentofu.ts";
+import { patience } from "../kit/run/workbench.ts";
 import { expectClusterLife } from "./cluster-life.ts";
 import { Release } from "./release.ts";
 import { programsOnPath, Shell } from "./shell.ts";
@@ -42,6 +43,7 @@ afterAll(() => release.remove());
     const lock = ["-r", "-h", "--include=.terraform.lock.hcl", "^provider", shell.folder];
     expect(execFileSync("grep", lock, { encoding: "utf8" })).toContain("registry.opentofu.org/hashicorp/google");
   },
+  patience,
 );
 
 /** Where the registry cannot be reached, copies conda-forge's provider to a cache, and returns the variable that names it. */

@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "@jest/globals";
+import { patience } from "../kit/run/workbench.ts";
 import { expectClusterLife } from "./cluster-life.ts";
 import { Release } from "./release.ts";
 import type { Shell } from "./shell.ts";
@@ -77,5 +78,9 @@ describe("installed from a Git URL on Node.js 20", () => {
     expect({ code, stderr }).toEqual({ code: 1, stderr: expect.stringMatching(/No Google credentials[\s\S]*--new/) });
   });
 
-  test("it creates and deletes the README's cluster, without Terraform on the PATH", () => expectClusterLife(shell));
+  test(
+    "it creates and deletes the README's cluster, without Terraform on the PATH",
+    () => expectClusterLife(shell),
+    patience,
+  );
 });

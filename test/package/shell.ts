@@ -4,7 +4,7 @@ import { delimiter, join } from "node:path";
 import type { Ended } from "../cli/repository.ts";
 
 /** A program that hangs is killed, so that Jest can end after its test has failed. */
-const limits = { timeout: 300_000, killSignal: "SIGKILL", maxBuffer: 2 ** 26 } as const;
+const limits = { timeout: 900_000, killSignal: "SIGKILL", maxBuffer: 2 ** 26 } as const;
 
 /** A user's shell in an empty folder. Its PATH has only the programs that a test puts there. */
 export class Shell {

@@ -30,7 +30,6 @@ test.each([
   ["n4-standard-4", "hyperdisk-balanced", "hyperdisk-balanced"],
   ["c4d-standard-4", "hyperdisk-balanced", "hyperdisk-balanced"],
   ["c4a-standard-4", "hyperdisk-balanced", "hyperdisk-balanced"],
-  ["n9-standard-4", "hyperdisk-balanced", "hyperdisk-balanced"],
 ])("a replica on %s has disks and an image that GCE accepts for it", async (machineType, boot, etcd) => {
   const replica = replicaOf(machineType);
   const { image, bootDisk } = replica;
@@ -48,4 +47,9 @@ test.each([
     }),
   );
   expect([bootDisk.type, etcdDisk.type]).toEqual([boot, etcd]);
+});
+
+test("a replica of a series that Quorate does not know gets Hyperdisks, as all new series need", () => {
+  const replica = replicaOf("n9-standard-4");
+  expect([replica.bootDisk.type, diskOf(replica).type]).toEqual(["hyperdisk-balanced", "hyperdisk-balanced"]);
 });
