@@ -1,4 +1,4 @@
-import { mkdir, writeFile } from "node:fs/promises";
+import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { type CondaProgram, cachedFromConda, installFromConda } from "../src/adapters/toolchain/conda-forge.ts";
 import { cacheFolder, condaDefaultProvider, condaMirror } from "../src/adapters/toolchain/user-toolchain.ts";
@@ -18,12 +18,7 @@ const registryProbe = "https://registry.terraform.io/.well-known/terraform.json"
 /** Returns the source of the default google provider, or undefined if neither the registry nor conda-forge is available. */
 export async function ensureDefaultProvider(log: Log): Promise<ProviderSource | undefined> {
   const isCached = cachedFromConda(condaDefaultProvider, condaOptions(log)) !== undefined;
-  if (!isCached && (await isRegistryReachable())) {
-    // Quorate empties Terraform's folder at each run, so without this cache each run would download the provider.
-    const plugins = join(cacheFolder(process.env), "plugins");
-    await mkdir(plugins, { recursive: true });
-    return { origin: "the registry", environment: { TF_PLUGIN_CACHE_DIR: plugins } };
-  }
+  if (!isCached && (await isRegistryReachable())) return { origin: "the registry", environment: {} };
   const environment = await ensureCondaProvider(condaDefaultProvider, log);
   return environment && { origin: "conda-forge", environment };
 }

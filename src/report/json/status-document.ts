@@ -111,7 +111,7 @@ const statusDocument = z.object({
   formatVersion: z
     .string()
     .regex(/^1\.\d+$/)
-    .describe("1.0. Additions raise the minor version, breaking changes the major version."),
+    .describe("1.1. Additions raise the minor version, breaking changes the major version."),
   clusters: z.array(cluster).describe("In the order of their files."),
   diagnostics: z.array(diagnosticDocument).describe("Findings about the cluster files."),
 });
@@ -127,7 +127,7 @@ export function statusJsonSchema(): object {
 /** JSON text with a line end. `diagnostics` are findings about the cluster files. */
 export function renderStatusJson(clusters: readonly ClusterStatus[], diagnostics: readonly Diagnostic[]): string {
   const document: z.infer<typeof statusDocument> = {
-    formatVersion: "1.0",
+    formatVersion: "1.1",
     clusters: [...clusters],
     diagnostics: diagnostics.map(toDiagnosticDocument),
   };
