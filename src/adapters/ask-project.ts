@@ -87,7 +87,7 @@ async function terraformOf(provider: string, env: NodeJS.ProcessEnv): Promise<An
     providerLock(binary?.product ?? "terraform", provider, env);
     const engine =
       binary === undefined
-        ? `none on the PATH; Quorate will install Terraform ${pinned.version} by checksum`
+        ? `none on the PATH; Quorate installs Terraform ${pinned.version} into its cache when needed`
         : `${binary.product} ${binary.version} (${binary.path})`;
     return { found: `${engine}, for the google provider ${provider}` };
   } catch (error) {

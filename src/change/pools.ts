@@ -7,6 +7,7 @@ import { autoscaler } from "../topology/workloads/autoscaling.ts";
 import {
   freeName,
   groupsOf,
+  machinePhrase,
   nameInFile,
   sizeOf,
   sizePhrase,
@@ -145,7 +146,7 @@ function resizing(before: Pool, after: Pool): string {
 
 function nodes(pool: Pool): string {
   const account = pool.serviceAccount ? `, with the service account ${pool.serviceAccount}` : "";
-  return `${sizePhrase(pool)} (${pool.machineType}) in ${zones(pool)}${account}`;
+  return `${sizePhrase(pool)} (${machinePhrase(pool)}) in ${zones(pool)}${account}`;
 }
 
 function zones(pool: Pool): string {

@@ -37,7 +37,7 @@ export async function synthFiles(
   }
   if (!existing)
     screen.tell(
-      "`terraform apply` creates the cluster. Its instances keep access to its keys until you run `quorate apply`, or apply the output of `quorate synth --existing`.\n",
+      "`terraform apply` creates the cluster. Its instances can read and write its secrets in Secret Manager until you run `quorate apply`, or apply the output of `quorate synth --existing`.\n",
     );
   screen.tell(
     "Do not apply this by hand on an existing cluster: that could lose etcd's quorum. `quorate apply` takes one safe step at a time.\n",

@@ -81,7 +81,7 @@ function beyondPodRange(spec: ClusterSpec, observed: Topology | null, steps: rea
   if (step < 0) return [];
   const peak = Math.max(...counts);
   const passing = peak > (counts.at(-1) ?? 0);
-  const message = `The pod range ${capacity.range} holds ${capacity.nodes} nodes, and this plan needs up to ${peak}: replicas and ${passing ? "old and new pools together" : "pools"}`;
+  const message = `The pod range ${capacity.range} holds ${capacity.nodes} nodes, and this plan needs up to ${peak}, counting replicas and ${passing ? "old and new pools together" : "pools"}`;
   const remedy =
     observed === null
       ? `Choose a pod range of /${24 - Math.ceil(Math.log2(2 * peak))} or larger, which leaves room to replace pools`

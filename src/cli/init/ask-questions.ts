@@ -22,16 +22,18 @@ export async function checkAnswers(
   const problems: Problem[] = [];
   for (const question of questions) {
     const answer = given[question.key] ?? (yes ? await question.proposal?.(answers, around) : undefined);
-    const problem = answer === undefined ? missing(question, asking) : await question.problem(answer, answers, around);
+    const problem =
+      answer === undefined ? missing(question, asking, yes) : await question.problem(answer, answers, around);
     if (problem !== undefined) problems.push({ ...problem, message: `${question.flag}: ${problem.message}` });
     else if (answer !== undefined) answers = { ...answers, [question.key]: answer };
   }
   return { answers, problems };
 }
 
-function missing({ flag, what }: Question, asking: boolean): Problem | undefined {
+function missing({ flag, what, proposal }: Question, asking: boolean, yes: boolean): Problem | undefined {
   if (asking) return undefined;
-  const remedy = `Use ${flag}, or run quorate init on a terminal without --yes`;
+  const useDefault = proposal !== undefined && !yes ? ", add --yes for the default" : "";
+  const remedy = `Use ${flag}${useDefault}, or run quorate init on a terminal${yes ? " without --yes" : ""}`;
   return { code: "Q075", message: `Missing ${what}`, remedy };
 }
 

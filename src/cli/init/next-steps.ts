@@ -9,7 +9,7 @@ export function nextSteps(path: string, spec: ClusterSpec, github: WorkflowKind 
   const { project, region, terraform } = spec;
   const file = asArgument(path);
   const bucket = terraform.backend.kind === "gcs" ? terraform.backend.bucket : "";
-  return `To see preview the steps, without an account:
+  return `To preview the steps, without an account:
   quorate plan ${file} --new
 
 Next, unless the bucket exists:

@@ -107,7 +107,7 @@ export function noAnchor(name: string): Problem {
   };
 }
 
-const kept = "Until then, an installed chart keeps the value that it has";
+const kept = "If the chart is installed already, its value does not change until you do";
 const unquoted: Problem = { code: "Q118", message: "Helm does not read this as text", remedy: "Put it in quotes" };
 const inexact: Problem = { code: "Q012", message: "JSON cannot hold this number exactly", remedy: "Put it in quotes" };
 const circular: Problem = { code: "Q008", message: "This alias contains itself", remedy: "Write the value itself" };

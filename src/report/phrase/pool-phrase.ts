@@ -1,10 +1,10 @@
 import type { Pool, Topology } from "../../topology/topology.ts";
-import { nameInFile, sizePhrase } from "../../topology/workloads/pools.ts";
+import { machinePhrase, nameInFile, sizePhrase } from "../../topology/workloads/pools.ts";
 
 /** Such as `0 to 9 nodes (e2-standard-4) in b, c, d`. */
 export function nodesPhrase(pool: Pool): string {
   const letters = Object.keys(pool.nodes).map((zone) => zone.slice(-1));
-  return `${sizePhrase(pool)} (${pool.machineType}) in ${letters.sort().join(", ")}`;
+  return `${sizePhrase(pool)} (${machinePhrase(pool)}) in ${letters.sort().join(", ")}`;
 }
 
 /**

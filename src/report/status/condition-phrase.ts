@@ -1,7 +1,7 @@
 import type { ClusterStatus } from "../json/status-document.ts";
 import { counted } from "../phrase/count-phrase.ts";
 
-/** How a cluster is, in one line without a full stop: "4 of 5 replicas are healthy, 1 more may fail". */
+/** How a cluster is, in one line without a full stop: "4 of 5 replicas are healthy, tolerates 1 more". */
 export function conditionPhrase({
   condition,
   replicas,
@@ -15,9 +15,9 @@ export function conditionPhrase({
   const share = `${shares.join(" and ")} ${isOne ? "is" : "are"} healthy`;
   switch (condition) {
     case "healthy":
-      return `${share}, ${mayFail || "none"} may fail`;
+      return `${share}, tolerates ${mayFail === 0 ? "no failure" : counted(mayFail, "failure")}`;
     case "degraded":
-      return `${share}, ${mayFail === 0 ? "no other" : `${mayFail} more`} may fail`;
+      return `${share}, tolerates ${mayFail || "no"} more`;
     default:
       return `no replica is healthy, of ${replicas.length}`;
   }

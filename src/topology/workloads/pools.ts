@@ -148,3 +148,8 @@ export const admission = "workers";
 export function admitsWorkers({ replicas, pools }: Pick<Topology, "replicas" | "pools">): boolean {
   return pools !== undefined || replicas.some((replica) => addOnNames(replica).includes(admission));
 }
+
+/** Returns a pool's machine type for people, such as `e2-standard-4, Spot`. */
+export function machinePhrase({ machineType, spot }: Pool): string {
+  return spot ? `${machineType}, Spot` : machineType;
+}

@@ -100,6 +100,11 @@ describe("whether pods have somewhere to go (R18)", () => {
     expect(headlineOf({ ...plan, steps })).toMatch(/, with an outage, and workloads stop$/);
   });
 
+  test("a new Spot pool is named as such", () => {
+    const titles = planOf([web()], [web(), { ...batch(), spot: true }]).steps.map(({ title }) => title);
+    expect(titles).toEqual([expect.stringMatching(/^Create pool batch: .*, Spot\)/)]);
+  });
+
   test("Spot VMs are a risk if no other untainted node is left", () => {
     expect(placement(planOf([web()], [web({ spot: true })]))).toEqual([expect.stringContaining("only Spot VMs")]);
     expect(placement(planOf([web(), batch()], [web({ spot: true }), batch()]))).toEqual([]);

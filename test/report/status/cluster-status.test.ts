@@ -11,11 +11,11 @@ const noQuorum = { apiReady: false, role: "follower" } as const;
 
 describe("the verdict on a cluster counts what may still fail", () => {
   test.each([
-    ["bcdef", {}, "healthy", "5 of 5 replicas are healthy, 2 may fail"],
-    ["bcdef", { "prod-d": null }, "degraded", "4 of 5 replicas are healthy, 1 more may fail"],
-    ["bcd", { "prod-d": { alarms: ["NOSPACE"] } }, "degraded", "2 of 3 replicas are healthy, no other may fail"],
+    ["bcdef", {}, "healthy", "5 of 5 replicas are healthy, tolerates 2 failures"],
+    ["bcdef", { "prod-d": null }, "degraded", "4 of 5 replicas are healthy, tolerates 1 more"],
+    ["bcd", { "prod-d": { alarms: ["NOSPACE"] } }, "degraded", "2 of 3 replicas are healthy, tolerates no more"],
     ["bcd", { "prod-b": noQuorum, "prod-c": null, "prod-d": null }, "down", "no replica is healthy, of 3"],
-    ["b", {}, "healthy", "1 of 1 replica is healthy, none may fail"],
+    ["b", {}, "healthy", "1 of 1 replica is healthy, tolerates no failure"],
   ])("%s with %j: %s", (letters, reported, condition, summary) => {
     expect(statusOf(balanced(letters), reported)).toMatchObject({ condition, summary });
   });

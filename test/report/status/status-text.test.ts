@@ -13,7 +13,7 @@ describe("a cluster for a person on call", () => {
     const three = balanced("bcd");
     const status = statusOf(three, { "prod-c": null, "prod-d": { diskPercent: 12 } });
     expect(renderStatus(status, three, now, terminal)).toBe(`\
-! prod: 2 of 3 replicas are healthy, no other may fail
+! prod: 2 of 3 replicas are healthy, tolerates no more
 
     endpoint → load balancer → prod-b, prod-c, prod-d
     ┌ europe-west1-b ┐ ┌ europe-west1-c ┐ ┌ europe-west1-d ┐
@@ -46,7 +46,7 @@ Check the serial console of prod-c. If it stays unhealthy, replace it:
       "prod-etcd-d": null,
     });
     const text = renderStatus(status, seen, now, terminal);
-    expect(text).toContain("! prod: 2 of 2 replicas and 1 of 3 etcd nodes are healthy, no other may fail");
+    expect(text).toContain("! prod: 2 of 2 replicas and 1 of 3 etcd nodes are healthy, tolerates no more");
     expect(text).toContain("  prod-b       healthy    API ready\n");
     expect(text).toContain("  prod-etcd-b  healthy    leader\n");
     expect(text).toContain("  prod-etcd-c  unhealthy  follower, alarms: NOSPACE\n");
@@ -120,8 +120,8 @@ test("several clusters are a line each, the worst first", () => {
   expect(text).toBe(
     [
       "✗ c: no replica is healthy, of 3",
-      "! b: 2 of 3 replicas are healthy, no other may fail",
-      "✓ a: 3 of 3 replicas are healthy, 1 may fail",
+      "! b: 2 of 3 replicas are healthy, tolerates no more",
+      "✓ a: 3 of 3 replicas are healthy, tolerates 1 failure",
       "",
       "1 of 3 clusters is healthy.",
       "",
