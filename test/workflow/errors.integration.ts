@@ -64,7 +64,8 @@ describe("before anything is started", () => {
       const { stderr } = await refusedApply("b", env).finally(() => mirror.close());
       expect(stderr).toMatch(/Terraform cannot be downloaded from.*\[download-failed\]/s);
       expect(stderr).toMatch(/Install Terraform/);
-      expect(bench.barrier.calls).toHaveLength(before);
+      // The one call asks the local cloud for its release, and reaches no API.
+      expect(bench.barrier.calls.slice(before)).toEqual([{ method: "GET", path: "/local/v1/health" }]);
     },
     patience,
   );
