@@ -37,9 +37,10 @@ jobs:
       fail-fast: false
       matrix:
         include:
-          - { tier: integration, shard: 1/3 }
-          - { tier: integration, shard: 2/3 }
-          - { tier: integration, shard: 3/3 }
+          - { tier: integration, shard: 1/2 }
+          - { tier: integration, shard: 2/2 }
+          - { tier: scenarios, shard: 1/2 }
+          - { tier: scenarios, shard: 2/2 }
           - { tier: control-plane, shard: 1/1 }
     env:
       TIER: ${{ matrix.tier }}

@@ -27,6 +27,14 @@ const largestBundle = 4 * 1024 * 1024;
 /** The files of Jest's project `integration` that belong to the fast tier, and those of the real control plane. */
 const shipped = ["test/package/life", "test/action/bundle", "test/cli/bundled"];
 const controlPlane = "test/control-plane/";
+/** The longest files of that project. They have a tier of their own, so that `.ci/run` stays within half an hour. */
+const scenarios = [
+  "test/github/(apply|asked|drift|hostile-state|own-app)[.]",
+  "test/proof/(crash/crash|faults/faults)[.]",
+  "test/workflow/(drift|earlier-release|errors|hand-made-states|interruption|older-state|replace)[./]",
+];
+/** Tests with Terraform mostly wait for the provider and for gates, so many run at once. */
+const manyWorkers = "--maxWorkers=7";
 
 const bundle: Check = ["Bundle", buildBundle];
 const leanProvider: Check = ["The lean google provider", () => ensureGoogleProvider({ log }).then(() => pass)];
@@ -71,8 +79,8 @@ export const tiers: Readonly<Record<string, Tier>> = {
     checks: [
       [
         "Integration tests",
-        // These tests mostly wait for the provider and for gates, so many run at once.
-        (run) => run.jest("integration", "--testPathIgnorePatterns", controlPlane, ...shipped, "--maxWorkers=7"),
+        (run) =>
+          run.jest("integration", "--testPathIgnorePatterns", controlPlane, ...shipped, ...scenarios, manyWorkers),
       ],
     ],
   },
@@ -80,6 +88,11 @@ export const tiers: Readonly<Record<string, Tier>> = {
     needs: [terraform, go, python],
     setUp: [bundle, leanProvider, lab],
     checks: [["A real control plane", (run) => run.jest("integration", controlPlane, "--maxWorkers=1")]],
+  },
+  scenarios: {
+    needs: [terraform, git, go, python],
+    setUp: [bundle, leanProvider],
+    checks: [["Long scenarios", (run) => run.jest("integration", ...scenarios, manyWorkers)]],
   },
   provider: {
     needs: [terraform, defaultProvider, go],
