@@ -30,8 +30,8 @@ const controlPlane = "test/control-plane/";
 /** The longest files of that project. They have a tier of their own, so that `.ci/run` stays within half an hour. */
 const scenarios = [
   "test/github/(apply|asked|drift|hostile-state|own-app)[.]",
-  "test/proof/(crash/crash|faults/faults)[.]",
-  "test/workflow/(drift|earlier-release|errors|hand-made-states|interruption|older-state|replace)[./]",
+  "test/proof/(crash|faults)/",
+  "test/workflow/(?!life[.]|stopped[.]|lock/|provider-version[.])",
 ];
 /** Tests with Terraform mostly wait for the provider and for gates, so many run at once. */
 const manyWorkers = "--maxWorkers=7";
