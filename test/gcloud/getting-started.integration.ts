@@ -91,7 +91,7 @@ function linesOf(markdown: string): readonly string[] {
     const [before, after] = output.split("REMEDIES");
     for (const finding of [
       "default does not exist",
-      "access lists",
+      "does not have uniform bucket-level access",
       "retention policy",
       "disableGuestAttributesAccess",
     ])
