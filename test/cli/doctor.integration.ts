@@ -18,7 +18,7 @@ test("D12: quorate doctor says what a new project lacks, how to go on, and exits
   const { code, stdout, stderr } = await repository.quorateIn(".", cloud.environment(), "doctor");
   expect(stderr).toBe("Checking the project acme-prod…\n");
   expect(stdout).toMatch(/^prod in the project acme-prod, for a manual apply:\n/);
-  expect(stdout).toMatch(/^ {2}✗ APIs: off: .*\n(?:.*\n)? {4}gcloud services enable .* --project=acme-prod$/m);
+  expect(stdout).toMatch(/^ {2}✗ APIs: disabled: .*\n(?:.*\n)? {4}gcloud services enable .* --project=acme-prod$/m);
   expect(stdout).toMatch(/ then again: quorate doctor clusters\/prod.yaml\n$/);
   expect(code).toBe(1);
 });
