@@ -7,7 +7,7 @@ const settings = join(import.meta.dirname, "../../lab/machine/root");
 const packages = [
   // What GCE's image of Debian 12 has, as far as Quorate uses it.
   ...["systemd-sysv", "dbus", "google-guest-agent", "ca-certificates", "curl", "gpg", "python3", "e2fsprogs", "kmod"],
-  // What packages.sh installs, and the kubelet's package asks for.
+  // What the agent installs, and the kubelet's package asks for.
   ...["containerd", "runc", "procps", "iproute2", "nftables", "iptables", "conntrack", "ethtool", "socat"],
   // What virtual IPs need.
   ...["haproxy", "keepalived"],
@@ -16,7 +16,7 @@ const packages = [
   // Holds the namespaces of pods.
   "catatonit",
 ];
-/** Services as packages.sh leaves them; and nothing here has a screen, file systems to check, or mirrors to ask. */
+/** Services as the agent leaves them; and nothing here has a screen, file systems to check, or mirrors to ask. */
 const masked = [
   "haproxy.service",
   "keepalived.service",

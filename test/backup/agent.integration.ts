@@ -184,7 +184,7 @@ test(
   async () => {
     await local.client.create("/local/v1/faults", { kind: "no-answer", seconds: 1 });
     const before = await revision();
-    expect(await turns(first, { period: 0.25 })).toMatchObject([{ error: expect.stringContaining("broke off") }]);
+    expect(await turns(first, { period: 0.25 })).toMatchObject([{ error: expect.stringContaining("was interrupted") }]);
     expect(await etcd.etcdctl(leader, "get", "/quorate/backup/busy", `--rev=${before + 1}`)).toContain(first);
   },
   testMs,

@@ -22,5 +22,5 @@ test("the agent reports in every turn while a duty hangs, with each duty's part"
 
 test("a duty that fails is tried again, and its failure is logged once", () => {
   expect(seen.approvals).toBe(5);
-  expect(seen.lines.filter((line) => line.startsWith("certificates of kubelets"))).toHaveLength(1);
+  expect(seen.lines.filter((line) => line.startsWith("approving kubelet CSRs"))).toHaveLength(1);
 });

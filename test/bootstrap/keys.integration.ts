@@ -96,5 +96,7 @@ test("an instance that was cut short goes on with its own keys; another one stop
   for (const name of ["first", "other"]) make(name);
   await replica("first", "upload");
   await replica("first", "upload");
-  await expect(replica("other", "upload")).rejects.toThrow(/Halt: another instance has initialised this cluster/);
+  await expect(replica("other", "upload")).rejects.toThrow(
+    /Halt: another instance has already initialised this cluster/,
+  );
 });

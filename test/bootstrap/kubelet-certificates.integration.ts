@@ -10,7 +10,7 @@ answer = lambda request: objection(request, "acme", lambda name: [each for each 
 const subject = "/O=system:nodes/CN=system:node:one";
 const own = "subjectAltName=DNS:one,IP:10.0.0.1";
 const honest = signingRequest(subject, own);
-const [foreign, odd] = ["its names are not those of its instance", "it is not as kubelets write them"];
+const [foreign, odd] = ["its SANs do not match its instance", "it is not a valid kubelet CSR"];
 
 function request(pem: string, sender: object = {}, name = "csr-x7k2") {
   return {
@@ -33,9 +33,21 @@ test.each<[string, object, string | null]>([
   ["two things in one", request(signingRequest(subject, "subjectAltName=DNS:two") + honest), odd],
   ["half a request", request(honest.replace(/\n.{64}\n.{64}\n(?=.*\n-)/, "\n")), odd],
   ["a name that would lead to another path", request(honest, {}, "other?"), odd],
-  ["another node's subject", request(honest, { username: "system:node:two" }), "it is for somebody else"],
-  ["a second group", request(signingRequest(`/O=system:masters${subject}`, own)), "it is for somebody else"],
-  ["anything by a token of Google's alone", request(honest, { groups: ["quorate:workers"] }), "no node has made it"],
+  [
+    "another node's subject",
+    request(honest, { username: "system:node:two" }),
+    "its subject does not match the requester",
+  ],
+  [
+    "a second group",
+    request(signingRequest(`/O=system:masters${subject}`, own)),
+    "its subject does not match the requester",
+  ],
+  [
+    "anything by a token of Google's alone",
+    request(honest, { groups: ["quorate:workers"] }),
+    "the requester is not a node",
+  ],
   [
     "an instance that is gone",
     request(signingRequest(`${subject}x`, "subjectAltName=DNS:onex"), { username: "system:node:onex" }),

@@ -101,8 +101,8 @@ test.each<[string, string, Readonly<Record<string, string>>, string]>([
 });
 
 test.each([
-  ["role", cluster, "guest", /Halt: this version knows no role 'guest'/],
-  ["kind of endpoint", cluster.replace('"external"', '"moon"'), "join", /Halt: .* no endpoint of kind 'moon'/],
+  ["role", cluster, "guest", /Halt: this agent does not support the role 'guest'/],
+  ["kind of endpoint", cluster.replace('"external"', '"moon"'), "join", /Halt: .* the endpoint kind 'moon'/],
 ])("a %s that is unknown here stops the instance with the reason", async (_, text, role, reason) => {
   const attributes = {
     [metadataKey.cluster]: text,

@@ -71,7 +71,7 @@ test("where nothing can be written, what an earlier boot has installed is starte
   rmSync(join(root, "bin/tar"));
   write("etc/kubernetes/quorate/audit-policy.yaml", "of another version");
   write("bin/mv", '#!/bin/sh\ncase "$*" in */etc/*) exit 1 ;; esac\nexec /bin/mv "$@"\n');
-  expect(start()).toMatch(/cannot be installed.*systemctl restart/s);
+  expect(start()).toMatch(/cannot install this agent.*systemctl restart/s);
   expect(files(installed)).toContain("quorate/__main__.py");
   const drafts = files("etc").filter((path) => /new|draft|tmp/.test(path));
   expect(drafts.length).toBeGreaterThan(0);

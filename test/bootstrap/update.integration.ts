@@ -84,7 +84,7 @@ test("C14: an update switches to the new agent, and leaves the API server's issu
 test("C14: an agent that crashes gives way to the previous one, also after a boot, until a working one comes", async () => {
   expect(await update(crashing)).toContain("it did not come up");
   expect(await report()).toEqual({ agent: agentOf(first), agentFailed: agentOf(crashing), due: false });
-  expect(await boot(crashing)).toContain("the previous agent runs");
+  expect(await boot(crashing)).toContain("starting the previous agent");
   expect(await report()).toEqual({ agent: agentOf(first), agentFailed: null, due: true });
   await update(changed);
   expect(await report()).toEqual({ agent: agentOf(changed), agentFailed: null, due: false });
@@ -94,7 +94,7 @@ test("C14: an agent that crashes gives way to the previous one, also after a boo
 
 test.each([
   ["whose modules do not load", () => scriptWith("quorate/tls.py", "import no_such_module"), "do not load"],
-  ["whose archive is damaged", () => changed.replace(/\n\S{120}\n/, "\n"), "ended with status 1"],
+  ["whose archive is damaged", () => changed.replace(/\n\S{120}\n/, "\n"), "exited with status 1"],
 ])("C14: an agent %s never replaces the running one", async (_, script, reason) => {
   const said = await update(script());
   expect(said).toContain(reason);

@@ -36,10 +36,10 @@ unpack() {
 boot() {
   say "starting"
   if [ "$(cat "$agents/unproven" 2> /dev/null)" = "$agent" ] && bash "$agents/previous/activate.sh"; then
-    say "the update to agent $agent has not succeeded: the previous agent runs, and tries it again"
+    say "the update to agent $agent failed: starting the previous agent, which will retry"
   elif ! { unpack && bash "$agents/$agent/activate.sh"; }; then
     # A full disk keeps no member down.
-    say "this version cannot be installed: what an earlier boot has installed runs again"
+    say "cannot install this agent: starting the one already installed"
   fi
   systemctl daemon-reload
   # Reports begin before the replica is set up, so that nobody waits in the dark.

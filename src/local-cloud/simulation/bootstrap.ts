@@ -57,7 +57,7 @@ function storeKeys(world: World, machine: Machine, names: readonly Secret[]): bo
   try {
     const isStored = hasVersion(world, machine, first);
     if (isStored && !world.begun.has(diskOf(machine))) {
-      halt(world, machine, `the secret ${first} has a version: the cluster is initialised already`);
+      halt(world, machine, `the secret ${first} already exists in Secret Manager: the cluster is already initialised`);
       return false;
     }
     world.begun.add(diskOf(machine));
@@ -95,7 +95,7 @@ function join(world: World, machine: Machine): void {
   const alive = world.alive(key);
   const refusal = refusalToAdd(etcd, alive);
   if (hasQuorum(etcd, alive) && etcd.members.some((member) => member.name === machine.name))
-    halt(world, machine, `etcd has a member ${machine.name} already, and the data disk is empty`);
+    halt(world, machine, `etcd already has a member ${machine.name}, but the data disk is empty`);
   else if (refusal === null) become(world, machine, "learner-added");
   else wait(world, machine, refusal);
 }

@@ -77,7 +77,7 @@ test("every replica says why charts fail; nothing of a wrong archive is installe
     shop(),
   ];
   const said = await b.settle(...charts);
-  const wrong = `its archive has another digest, ${repository.first.digest}`;
+  const wrong = `its archive has the wrong digest ${repository.first.digest}`;
   expect(said).toEqual({
     oci: wrong,
     https: wrong,

@@ -85,7 +85,7 @@ test("the cluster file's checksum admits an own build, and an unpinned version t
 test("nothing is taken without a checksum, over plain HTTP, in part or from a server of an unknown CA", async () => {
   const unknownCa = ["1.36.90", { certificate_authority: "" }] as const;
   expect(await download(["1.36.92"], ["1.36.99"], ["1.36.93"], ["1.36.95"], unknownCa)).toEqual([
-    refused("holds no checksum"),
+    refused("contains no checksum"),
     refused("404"),
     refused("unknown url type: http"),
     refused("ended early"),

@@ -57,7 +57,7 @@ const podNetwork = {
     async () => {
       await says(/running apt-get update/);
       const back = Date.now() + 120_000;
-      await says(/failed, and is tried again: apt could not install nftables, iptables/);
+      await says(/failed, retrying: apt could not install nftables, iptables/);
       await lab.until("two minutes have passed", async () => Date.now() > back);
       await mirror.start();
       await says(/installing github\.com/);

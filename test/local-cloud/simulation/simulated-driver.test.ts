@@ -75,7 +75,7 @@ describe("creating a control plane (A13, R4)", () => {
     await createReplica(local.client, "z", "init");
     clock.advance(settled);
     expect(await reportOf(local.client, "z")).toMatchObject({ role: "none", memberId: null, apiReady: false });
-    expect(await consoleOf(local.client, "z")).toContain("initialised already");
+    expect(await consoleOf(local.client, "z")).toContain("already initialised");
     expect(facts()).toMatchObject({ voters: ["a"] });
   });
 
@@ -191,7 +191,7 @@ describe("failures", () => {
     await deleteReplica(local.client, "c");
     await createReplica(local.client, "c", "join");
     clock.advance(settled);
-    expect(await consoleOf(local.client, "c")).toContain("stopped: etcd has a member c already");
+    expect(await consoleOf(local.client, "c")).toContain("stopped: etcd already has a member c");
     expect(events().at(-1)).toBe("halted c");
     expect(facts()).toMatchObject({ aliveVoters: ["a", "b"] });
   });

@@ -27,7 +27,7 @@ def main(arguments: list[str]):
         say(f"stopped: {reason}")
         return NEEDS_HELP
     except ProgramFailed as reason:
-        say(f"failed, and is tried again: {reason}")
+        say(f"failed, retrying: {reason}")
         return 1
     return 0
 

@@ -28,4 +28,4 @@ def guard_metadata():
         return
     status, _ = output("nft", "-f", "-", given=_RULES)
     if status != 0:
-        raise ProgramFailed(f"nft cannot keep pods from the metadata server: status {status}")
+        raise ProgramFailed(f"nft cannot block pods' access to the metadata server: status {status}")

@@ -47,7 +47,7 @@ def _ask(url: str):
     try:
         subsets = Client(url, f"{PKI}/ca.crt", _CERTIFICATE).call("GET", _SERVERS).get("subsets") or []
     except (OSError, ValueError) as error:
-        say(f"no list from {url}: {error}")
+        say(f"cannot list the API servers at {url}: {error}")
         return []
     return sorted(address["ip"] for subset in subsets for address in subset.get("addresses") or [])
 

@@ -24,7 +24,7 @@ def run(*command: str, timeout: float | None = None):
     say("running " + " ".join(command[:5]))
     status = subprocess.run(command, stdin=subprocess.DEVNULL, check=False, timeout=timeout).returncode
     if status != 0:
-        raise ProgramFailed(f"{command[0]} {command[1] if len(command) > 1 else ''} ended with status {status}")
+        raise ProgramFailed(f"{command[0]} {command[1] if len(command) > 1 else ''} exited with status {status}")
 
 
 def output(*command: str, given: str = ""):
@@ -37,7 +37,7 @@ def answer(*command: str, given: str = ""):
     """Standard output of a program that has to succeed, with `given` as its input. ProgramFailed, with its last words."""
     done = _captured(command, given)
     if done.returncode != 0:
-        message = f"{' '.join(command[:2])} ended with status {done.returncode}: {done.stderr.strip()[-300:]}"
+        message = f"{' '.join(command[:2])} exited with status {done.returncode}: {done.stderr.strip()[-300:]}"
         raise ProgramFailed(message, done.stderr)
     return done.stdout
 
@@ -46,7 +46,7 @@ def _captured(command: tuple[str, ...], given: str):
     try:
         return subprocess.run(command, input=given, capture_output=True, text=True, check=False, timeout=60)
     except subprocess.TimeoutExpired as error:
-        raise ProgramFailed(f"{command[0]} did not end within {error.timeout} s") from error
+        raise ProgramFailed(f"{command[0]} timed out after {error.timeout} s") from error
 
 
 def is_running(name: str):

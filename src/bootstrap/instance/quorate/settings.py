@@ -88,7 +88,7 @@ def parse_announced(text: str):
     # Where each replica runs a member, they are the same.
     lists = [members, value.get("remove", []), value.get("replicas", members), value.get("draining", [])]
     if not all(isinstance(names, list) and all(isinstance(name, str) for name in names) for names in lists):
-        raise ValueError("members, remove, replicas and draining are lists of names")
+        raise ValueError("members, remove, replicas and draining must be lists of names")
     return AnnouncedMembers(*(frozenset(names) for names in lists))
 
 

@@ -76,7 +76,7 @@ def api_client(kubeconfig: str):
     text = read_file(kubeconfig) or ""
     server, credentials = _value_of("server", text), credentials_in(text)
     if server is None or credentials is None:
-        raise ValueError(f"{kubeconfig} names no server or no certificate")
+        raise ValueError(f"{kubeconfig} lacks a server or a certificate")
     # ssl reads keys from files only.
     with tempfile.NamedTemporaryFile(dir="/run", suffix=".pem") as file:
         os.fchmod(file.fileno(), 0o600)
@@ -103,7 +103,7 @@ def end_of(certificate: str):
     """When a certificate, as PEM, ends, in seconds since the epoch. ValueError where it is none."""
     status, text = output("openssl", "x509", "-enddate", "-noout", given=certificate)
     if status != 0:
-        raise ValueError("this is no certificate")
+        raise ValueError("not a valid certificate")
     return ssl.cert_time_to_seconds(text.strip().removeprefix("notAfter="))
 
 

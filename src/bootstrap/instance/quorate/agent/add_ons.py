@@ -104,7 +104,7 @@ class AddOns:
     def _change(self, api: tls.Client, manifests: list[Manifest], *words: str):
         """Each call takes less long than the Lease lasts."""
         if not self._lease.hold(api):
-            raise OSError("another replica applies the add-ons now")
+            raise OSError("another replica holds the add-ons' Lease")
         self._kubectl(manifests, *words)
 
     def _kubectl(self, manifests: list[Manifest], *words: str):

@@ -26,7 +26,7 @@ def name_instances(api: tls.Client, settings: Settings):
         if len(zones) == 1:
             change = {"spec": {"providerID": f"gce://{settings.project}/{zones[0]}/{name}"}}
             api.call("PATCH", f"/api/v1/nodes/{name}", change, content_type="application/merge-patch+json")
-            say(f"gave the Node {name} its provider ID")
+            say(f"set the provider ID of the Node {name}")
 
 
 def scalable_groups(api: tls.Client, cluster: str):

@@ -87,11 +87,11 @@ def _wait(helm: subprocess.Popen[bytes], may: May):
             return helm.communicate(timeout=5)[1].decode(errors="replace")
         except subprocess.TimeoutExpired:
             pass
-    raise OSError("Helm took too long")
+    raise OSError("Helm timed out")
 
 
 def _verified(what: str, data: bytes, digest: str):
     found = f"sha256:{hashlib.sha256(data).hexdigest()}"
     if found != digest:
-        raise OSError(f"{what} has another digest, {found}")
+        raise OSError(f"{what} has the wrong digest {found}")
     return data

@@ -17,7 +17,7 @@ from quorate.settings import Settings, node_names
 
 _REQUESTS = "/apis/certificates.k8s.io/v1/certificatesigningrequests"
 _OF_KUBELETS = "fieldSelector=spec.signerName%3Dkubernetes.io%2Fkubelet-serving"
-_FOREIGN = "its names are not those of its instance"
+_FOREIGN = "its SANs do not match its instance"
 # In characters. A kubelet's has a tenth of it.
 _LONGEST = 8192
 
@@ -37,17 +37,17 @@ class KubeletCertificates:
                 self._said[name] = self._decide(api, request, objection(request, self._settings.project, instances))
             except OSError as error:
                 # 409 where another replica was faster.
-                self._said[name] = f"is left for later: {error!r}"
+                self._said[name] = f"will be retried: {error!r}"
             if self._said[name] != earlier.get(name):
                 say(f"the certificate request {name!r} {self._said[name]}")
 
     def _decide(self, api: tls.Client, request: dict[str, Any], found: str | None):
         if found is None:
-            return _answer(api, request, "Approved", "its names are those of its instance")
+            return _answer(api, request, "Approved", "its SANs match its instance")
         # A node that was made again first asks for the address that its Node had before. Without an answer, it waits 15 minutes.
         if found == _FOREIGN and re.match(node_names(self._settings.cluster), request["spec"]["username"].split(":")[-1]):
             return _answer(api, request, "Denied", found)
-        return f"is left to a person: {found}"
+        return f"needs manual approval: {found}"
 
     def _instances(self, name: str):
         own = self._settings
@@ -61,15 +61,15 @@ def objection(request: dict[str, Any], project: str, instances: Callable[[str], 
     # On Ubuntu, a machine that was joined by hand calls itself by its full name.
     node = re.fullmatch(r"system:node:([a-z][-a-z0-9]{0,62})(\.[-a-z0-9.]+)?", user)
     if node is None or "system:nodes" not in spec.get("groups", []):
-        return "no node has made it"
+        return "the requester is not a node"
     try:
         if len(spec["request"]) > _LONGEST or not re.fullmatch(r"[-a-z0-9]+", request["metadata"]["name"]):
-            raise ValueError("too long, or of an odd name")
+            raise ValueError("the CSR is too long or has an invalid name")
         subject, names = signing_request.read(base64.b64decode(spec["request"]).decode())
     except ValueError:
-        return "it is not as kubelets write them"
+        return "it is not a valid kubelet CSR"
     if sorted(subject) != [f"CN={user}", "O=system:nodes"]:
-        return "it is for somebody else"
+        return "its subject does not match the requester"
     for each in instances(node[1]):
         if names <= {f"IP:{each.ip}", f"DNS:{each.name}", f"DNS:{each.name}.{each.zone}.c.{project}.internal"}:
             return None

@@ -62,7 +62,7 @@ class PoolNodes:
         for name in gone:
             if now - self._gone_since[name] >= _GONE_FOR and self._lease.hold(api):
                 api.call("DELETE", f"{listing.NODES}/{name}")
-                say(f"deleted the Node of {name}, which is gone")
+                say(f"deleted the Node of {name}, whose instance no longer exists")
 
 
 def ready_counts(api: tls.Client, cluster: str, with_flannel: bool = False):

@@ -18,7 +18,7 @@ def read(pem: str):
     """Its subject, such as ["O=a", "CN=b"], and its alternative names, such as {"DNS:b", "IP:10.0.0.1"}. ValueError."""
     found = _PEM.fullmatch(pem)
     if found is None:
-        raise ValueError("it is not one request")
+        raise ValueError("expected exactly one PEM certificate request")
     [whole] = _values(base64.b64decode(found[1]))
     signed, _algorithm, _signature = _values(whole)
     _version, subject, _key, attributes = _values(signed)
@@ -32,14 +32,14 @@ def _only(identifier: str, pairs: bytes):
     [pair] = _values(pairs)
     key, wrapped = _values(pair)
     if key.hex() != identifier:
-        raise ValueError("it asks for more than names")
+        raise ValueError("the CSR has extensions other than SANs")
     [value] = _values(wrapped)
     return value
 
 
 def _name(tag: int, value: bytes):
     if tag not in (_DNS, _IP):
-        raise ValueError("it has a name that is no host's")
+        raise ValueError("the CSR has a SAN that is neither a DNS name nor an IP address")
     return f"DNS:{value.decode()}" if tag == _DNS else f"IP:{ipaddress.ip_address(value)}"
 
 
@@ -54,6 +54,6 @@ def _items(der: bytes):
         start = 2 + max(0, length - 0x80)
         end = start + (length if length < 0x80 else int.from_bytes(der[2:start], "big"))
         if end > len(der) or length == 0x80 or tag & 0x1F == 0x1F:
-            raise ValueError("it is not DER")
+            raise ValueError("the CSR is not valid DER")
         yield tag, der[start:end]
         der = der[end:]

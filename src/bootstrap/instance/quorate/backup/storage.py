@@ -42,4 +42,4 @@ def upload(bucket: str, name: str, path: str, properties: dict[str, str]) -> Non
     except urllib.error.HTTPError as error:
         raise OSError(f"the bucket {bucket} answers {error.code} {error.reason}") from error
     except OSError as error:
-        raise OSError(f"the upload to the bucket {bucket} broke off: {getattr(error, 'reason', error)}") from error
+        raise OSError(f"the upload to bucket {bucket} was interrupted: {getattr(error, 'reason', error)}") from error

@@ -15,5 +15,5 @@ KINDS = {"external": external, "internal": internal, "unmanaged": unmanaged, "vi
 def endpoint_of(settings: Settings):
     """The module for the endpoint of this instance's cluster. Halt for a kind that is unknown here."""
     if settings.endpoint_kind not in KINDS:
-        raise Halt(f"this version knows no endpoint of kind {settings.endpoint_kind!r}")
+        raise Halt(f"this agent does not support the endpoint kind {settings.endpoint_kind!r}")
     return KINDS[settings.endpoint_kind]

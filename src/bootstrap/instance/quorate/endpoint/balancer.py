@@ -88,7 +88,7 @@ def is_alive():
 
 def _load(rules: str):
     if nft("-f", "-", given=rules)[0] != 0:
-        raise ProgramFailed("nft does not take the rules of the virtual IP")
+        raise ProgramFailed("nft rejected the rules for the virtual IP")
 
 
 def _reload(service: str):

@@ -8,4 +8,4 @@ def end_connections(*which: str):
     """`which`: an expression of `ss`. Where the kernel cannot do it, they end when TCP gives up; nothing waits for that."""
     ended = output("ss", "--no-header", "--tcp", "--kill", *which)[1].splitlines()
     if ended:
-        say(f"ended {len(ended)} connections of the endpoint, which does not lead here any more")
+        say(f"closed {len(ended)} connections: the endpoint no longer routes to this replica")

@@ -89,7 +89,7 @@ class Holder:
         self.has_address = f"{self._settings.endpoint}/32" in json.loads(metadata.read(_ALIASES, 3))
         action = decide(View(self.has_address, able, self._is_elected(), self._is_answered, self._has_successor))
         if action == "give up":
-            say("gives the virtual IP up")
+            say("releasing the virtual IP")
             self._change(self._own, False)
         elif action == "take" and not self._has_taken_often():
             self._take()
@@ -150,7 +150,7 @@ class Holder:
         return len(self._taken) >= _TAKES and now - self._taken[-1] < _PAUSE
 
     def _take(self):
-        say(f"nobody answers at {self._settings.endpoint}: takes it")
+        say(f"no replica answers at {self._settings.endpoint}: taking over the virtual IP")
         self._taken.append(time.monotonic())
         for other in self._balancer.others:
             try:
@@ -171,7 +171,7 @@ class Holder:
                 return
             now = time.monotonic()
             if now - begun > _LONGEST_CHANGE:
-                raise TimeoutError(f"Compute Engine does not {'give' if has else 'take'} {address} {'to' if has else 'from'} {peer.name}")
+                raise TimeoutError(f"timed out {'adding' if has else 'removing'} the alias IP {address} {'to' if has else 'from'} {peer.name}")
             if now - asked > _ASK_AGAIN:
                 kept = [each for each in interface.alias_ips if each != address]
                 compute_engine.set_alias_ips(project, peer, interface, [*kept, *([address] if has else [])])

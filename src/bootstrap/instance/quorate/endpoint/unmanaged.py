@@ -54,10 +54,10 @@ class Intake:
         refusing = nft("list", "table", *_TABLE)[0] == 0
         if self._closed and not refusing:
             nft("-f", "-", given=_refusal(self._settings))
-            say("refuses new connections from the load balancer")
+            say("refusing new connections from the load balancer")
         if refusing and not self._closed:
             nft("delete", "table", *_TABLE)
-            say("takes connections from the load balancer again")
+            say("accepting connections from the load balancer again")
 
 
 def intake(settings: Settings):
@@ -77,7 +77,7 @@ def _answer_here(settings: Settings):
     if not _is_address(settings.endpoint):
         _write_hosts(f"{settings.ip} {settings.endpoint} {_MARK}\n")
     elif nft("list", "table", *_OWN_API)[0] != 0 and nft("-f", "-", given=_diversion(settings))[0] != 0:
-        raise ProgramFailed("nft cannot lead this instance to its own API server")
+        raise ProgramFailed("nft cannot redirect the endpoint to the local API server")
 
 
 def _diversion(settings: Settings):

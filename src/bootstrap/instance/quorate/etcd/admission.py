@@ -19,7 +19,7 @@ def wait_for_turn(settings: Settings, identity: Identity, peer: str, wait: Wait)
         learners = [member for member in members if member.learner and member.host != settings.ip]
         if not learners:
             return
-        wait.because(f"etcd is busy with the learner {learners[0].name or learners[0].id}")
+        wait.because(f"etcd already has the learner {learners[0].name or learners[0].id}")
 
 
 def conflicting_member(members: Sequence[Member], name: str, ip: str, begun: bool, has_data: bool):
@@ -33,7 +33,7 @@ def conflicting_member(members: Sequence[Member], name: str, ip: str, begun: boo
         never_started = member.learner and member.name == ""
         if begun and ip == member.host and (has_data or never_started):
             continue
-        return f"etcd has a member {member.id} of this name or address already, and its data is not on this data disk"
+        return f"etcd already has a member {member.id} with this name or address, but its data is not on this disk"
     if has_data and not any(ip == member.host for member in members):
-        return "etcd has removed this replica's member: it needs a fresh data disk to be one again"
+        return "etcd has removed this replica's member: it needs a new data disk to rejoin"
     return None

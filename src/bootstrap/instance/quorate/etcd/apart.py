@@ -34,7 +34,7 @@ def upload(secrets: Secrets):
             secrets.add(secret, json.dumps({name: read_existing(path) for name, path in files.items()}))
     stored = json.loads(secrets.read("etcdca", _FIRST) or "{}")
     if stored.get("servers.crt") != read_file(f"{SERVERS_CA}.crt"):
-        raise Halt("another instance has begun this cluster's etcd in the meantime")
+        raise Halt("another instance has already initialised this cluster's etcd")
 
 
 def forget_clients_key():

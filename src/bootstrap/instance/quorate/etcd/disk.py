@@ -60,4 +60,4 @@ def _is_blank():
         return True
     if status == 0 and "TYPE=ext4" in found.split():
         return False
-    raise Halt(f"the data disk holds something that Quorate did not write: {' '.join(found.split()) or status}")
+    raise Halt(f"the data disk has contents that Quorate did not write: {' '.join(found.split()) or status}")

@@ -29,7 +29,7 @@ class Identity:
         text = json.dumps({**self._owner, "phase": phase}, indent=2) + "\n"
         for place in self._places:
             write_file(place, text)
-        say(f"this replica is now: {phase}")
+        say(f"entering phase: {phase}")
 
 
 def claim(settings: Settings):
@@ -89,8 +89,8 @@ def refusal(owner: dict[str, str], on_disk: dict[str, str] | None, on_boot_disk:
     """Why this instance may not use its data disk; None when it may. Both identities may be None."""
     if on_disk is None:
         if on_boot_disk is not None:
-            return "the data disk is another one than before: it does not know this instance, which had begun already"
-        return None if empty else "the data disk holds files, but does not say whose they are"
+            return "the data disk was swapped: this instance was set up with another disk"
+        return None if empty else "the data disk has files but no identity file"
     for key in ("project", "cluster", "replica"):
         if on_disk.get(key) != owner[key]:
             return f"the data disk belongs to {key} {on_disk.get(key)!r}, and this is {owner[key]!r}"

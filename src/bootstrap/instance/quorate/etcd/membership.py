@@ -40,7 +40,7 @@ def decide(view: View):
     """The one change to make now, or None."""
     learner = next((member for member in view.members if member.learner and _may_reap(member, view)), None)
     if learner is not None:
-        return Action("remove", learner, "a learner that is not wanted, or never came to life")
+        return Action("remove", learner, "the learner is not an expected member, or never started")
     if any(member.learner for member in view.members):
         return None
     if not unknown_members(view):
@@ -65,10 +65,10 @@ def may_remove(member: Member, view: View):
 
 def _removal(member: Member, view: View):
     if member.id != view.leader:
-        return Action("remove", member, "Terraform names it for removal")
+        return Action("remove", member, "metadata marks it for removal")
     # Whoever leads next removes it.
     heir = _heir(view, {other.name for other in _voters(view)})
-    return None if heir is None else Action("hand-over", heir, "the leader itself is to go")
+    return None if heir is None else Action("hand-over", heir, "the leader is being removed")
 
 
 def _handover_when_idle(view: View):

@@ -28,5 +28,5 @@ class Takeover:
         if self._seen is None or self._seen[0] != leader.id:
             self._seen = (leader.id, time.monotonic())
         if time.monotonic() - self._seen[1] >= self._patience:
-            say(f"taking the lead from {leader.name} ({leader.id}): it is to be removed, and has not handed over")
+            say(f"taking leadership from {leader.name} ({leader.id}): it is being removed and has not transferred it")
             member_at(leader.host).move_leader(own.id)

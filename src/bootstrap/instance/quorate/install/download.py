@@ -48,7 +48,7 @@ def executables(archive: IO[bytes]) -> Iterator[tuple[str, IO[bytes]]]:
                 if content is not None:
                     yield os.path.basename(member.name), content
     except tarfile.TarError as error:
-        raise OSError(f"the download is no tar archive: {error}") from error
+        raise OSError(f"the download is not a tar archive: {error}") from error
 
 
 def write_program(content: IO[bytes], path: str) -> None:
@@ -76,7 +76,7 @@ def _checksum(path: str, url: str, mirrors: Mirrors) -> tuple[str, str]:
     _fetch(f"{url}.sha256", mirrors, text, 1024)
     published = re.match(rb"([0-9a-f]{64})(\s|$)", text.getvalue())
     if published is None:
-        raise OSError(f"{url}.sha256 holds no checksum")
+        raise OSError(f"{url}.sha256 contains no checksum")
     return published[1].decode(), f"{url}.sha256"
 
 

@@ -50,5 +50,5 @@ def kept(version: str) -> str:
     """Returns a member's version, and logs it if it is not `version`, as after an upgrade by hand."""
     found = installed()
     if found != version:
-        say(f"kubeadm is {found or 'broken'}, and metadata says {version}: a member keeps what it has")
+        say(f"kubeadm is {found or 'broken'}, but metadata says {version}: keeping the installed version on a member")
     return found or version

@@ -32,4 +32,4 @@ def allow_graceful_shutdown() -> None:
             remove_file(_SHUTDOWN_LIMIT)
             os.symlink("/dev/null", _SHUTDOWN_LIMIT)
     except OSError as error:
-        say(f"the kubelet may not end pods before a shutdown: {error}")
+        say(f"graceful node shutdown may not work: {error}")

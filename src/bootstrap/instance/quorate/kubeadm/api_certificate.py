@@ -51,7 +51,7 @@ def names_served(settings: Settings):
 def _names_in(certificate: str):
     status, text = output("openssl", "x509", "-noout", "-ext", "subjectAltName", given=certificate)
     if status != 0:
-        raise ValueError("this is no certificate")
+        raise ValueError("not a valid certificate")
     return frozenset(re.findall(r"(?:DNS|IP Address):([^,\s]+)", text))
 
 

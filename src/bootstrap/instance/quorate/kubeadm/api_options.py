@@ -42,7 +42,7 @@ def follow(settings: Settings):
         manifest = read_file(API_SERVER)
         if manifest and _mark_in(manifest) != mark:
             write_file(API_SERVER, _with_args(manifest, args))
-            say("the API server restarts with other options")
+            say("restarting the API server with new options")
 
 
 def prepare(options: dict[str, Any], authentication: str, folder: str):
@@ -82,7 +82,7 @@ def _with_args(manifest: str, args: list[str]):
     start = f"  - args: {json.dumps(args)}\n    command:" if args else "  - command:"
     changed, count = re.subn(r"(?ms)^  - (?:args:.*?^    )?command:$", lambda _: start, manifest)
     if count != 1:
-        raise ValueError("the API server's manifest is not as kubeadm writes it")
+        raise ValueError("the API server's manifest has an unexpected format")
     return changed
 
 

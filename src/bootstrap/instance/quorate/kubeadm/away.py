@@ -38,7 +38,7 @@ def prepare(settings: Settings, wait: Wait):
         if any(_says(node, lambda etcd: bool(etcd.members())) for node in _nodes(settings)):
             return
         if current_settings().etcd_servers != settings.etcd_servers:
-            raise ProgramFailed("the list of etcd nodes has changed meanwhile")
+            raise ProgramFailed("the list of etcd nodes changed during the join")
         # It may be of a CA that is gone.
         _remove(f"{PKI}/{_CERTIFICATE}.crt")
         wait.because("no etcd node accepts this replica yet")
@@ -71,7 +71,7 @@ def follow(settings: Settings):
         return
     changed = re.sub(r"--etcd-servers=\S*", f"--etcd-servers={','.join(etcd_urls(settings))}", text)
     if changed != text:
-        say(f"the API server gets to know the etcd nodes {', '.join(settings.etcd_servers)}")
+        say(f"updating the API server's etcd endpoints to {', '.join(settings.etcd_servers)}")
         write_file(API_SERVER, changed)
 
 

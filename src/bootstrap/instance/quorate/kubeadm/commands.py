@@ -93,7 +93,7 @@ def answer(arguments: list[str]):
     """What a command writes; nothing of it is printed. ProgramFailed."""
     status, text = output(*arguments)
     if status != 0:
-        raise ProgramFailed(f"{' '.join(arguments)} ended with status {status}: {text[-500:]}")
+        raise ProgramFailed(f"{' '.join(arguments)} exited with status {status}: {text[-500:]}")
     return text
 
 

@@ -44,12 +44,12 @@ def begin(settings: Settings, identity: Identity):
     secrets = Secrets(settings.project, settings.cluster)
     if identity.phase != "init-begun":
         if apart.are_stored(secrets):
-            raise Halt("the secret etcdca has a version: the cluster is initialised already")
+            raise Halt("an etcd CA already exists in Secret Manager: the cluster is already initialised")
         identity.advance("init-begun")
     make_cas(settings)
     apart.upload(secrets)
     issue_certificates(settings)
-    say("beginning a new etcd cluster")
+    say("initialising a new etcd cluster")
     if not os.path.exists(manifest.ETCD):
         write_static_pod(settings, {"initial-cluster-token": f"{settings.cluster}-{random.token_hex(8)}"})
     run("systemctl", "start", "kubelet")
@@ -106,7 +106,7 @@ def _peer(settings: Settings, wait: Wait):
     while True:
         announced = read_announced()
         if settings.name in announced.remove:
-            raise Halt("this etcd node is to be removed; it does not join")
+            raise Halt("this etcd node is marked for removal: not joining")
         for address in peers.addresses(settings, announced.members):
             try:
                 if int(member_at(address).status().leader, 16) != 0:
@@ -129,7 +129,7 @@ def _wait_for_vote(settings: Settings, wait: Wait):
             else:
                 wait.because("this node's etcd has no leader yet")
         except (OSError, ValueError) as error:
-            wait.because(f"this node's etcd does not vote yet: {error}")
+            wait.because(f"this node's etcd is not a voter yet: {error}")
 
 
 def _phase(settings: Settings, *phase: str, arguments: dict[str, str] | None = None, folder: str | None = None):

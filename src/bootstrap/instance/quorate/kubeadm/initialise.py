@@ -23,7 +23,7 @@ def initialise(settings: Settings, identity: Identity):
     resumed = identity.phase == "init-begun"
     if not resumed:
         if keys.are_stored(secrets):
-            raise Halt("the CA's secret has a version: the cluster is initialised already")
+            raise Halt("a cluster CA already exists in Secret Manager: the cluster is already initialised")
         identity.advance("init-begun")
     wait = Wait()
     etcd = place_of_etcd(settings)

@@ -42,7 +42,7 @@ def join(settings: Settings, identity: Identity):
             _mint(kubeadm, peer, etcd.CERTIFICATES)
             api_certificate.issue(kubeadm, settings)
             etcd.admit(settings, identity, peer, wait)
-            say(f"joining the cluster with the help of {peer}")
+            say(f"joining the cluster through {peer}")
             _join(settings, identity, kubeadm)
             break
         except (ProgramFailed, OSError, ValueError) as error:
@@ -70,7 +70,7 @@ def _join(settings: Settings, identity: Identity, kubeadm: Kubeadm):
 
 def _revive(settings: Settings, identity: Identity, kubeadm: Kubeadm, wait: Wait):
     """Starts the API server of a cluster that has lost all of them, and whose etcd has everything."""
-    say("no replica is alive, and etcd has the cluster: starting its API server from the stored keys")
+    say("no replica is running, but etcd has the cluster's data: starting the API server with the stored keys")
     resumed = identity.phase == "join-begun"
     identity.advance("join-begun")
     # An earlier attempt may have left one that goes to a replica which is gone.
@@ -87,7 +87,7 @@ def _peer(settings: Settings, wait: Wait):
     while True:
         announced = read_announced()
         if settings.name in announced.remove:
-            raise Halt("this replica is to be removed; it does not join")
+            raise Halt("this replica is marked for removal: not joining")
         peer = peers.live_peer(settings, announced.replicas)
         if peer is not None:
             return peer

@@ -65,7 +65,7 @@ def upload(secrets: Secrets):
         secrets.add("ca", json.dumps({**ca, _VERSIONS: versions}))
     stored = _stored(secrets, "ca", _FIRST, Wait())
     if {name: stored.get(name) for name in ca} != ca:
-        raise Halt("another instance has initialised this cluster in the meantime")
+        raise Halt("another instance has already initialised this cluster")
 
 
 def restore(secrets: Secrets, wait: Wait):

@@ -25,7 +25,7 @@ def renew_certificate(kubeadm: Kubeadm, name: str):
     say("renewing the kubelet's client certificate")
     issued = credentials_in(kubeadm.kubeconfig(f"system:node:{name}", "system:nodes"))
     if issued is None:
-        raise ValueError("kubeadm has issued no certificate for the kubelet")
+        raise ValueError("kubeadm did not issue a kubelet certificate")
     path = f"{_FOLDER}/kubelet-client-{time.strftime('%Y-%m-%d-%H-%M-%S')}.pem"
     write_file(path, issued)
     link = f"{_FOLDER}/kubelet-client-new.pem"

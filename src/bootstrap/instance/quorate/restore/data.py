@@ -94,7 +94,7 @@ def _download(source: dict[str, Any], path: str) -> None:
                 shutil.copyfileobj(content, file, 1 << 20)
             if snapshot.check(path) == source["sha256"]:
                 return
-            wait.because(f"backup {source['id']} is not the one that was planned")
+            wait.because(f"backup {source['id']} differs from the planned backup")
         except (OSError, ValueError, http.client.HTTPException) as error:
             wait.because(f"cannot download backup {source['id']}: {error}")
 

@@ -17,5 +17,5 @@ ROLES = {
 def role_of(settings: Settings):
     """The module for this instance's role. Halt for a role that is unknown here."""
     if settings.role not in ROLES:
-        raise Halt(f"this version knows no role {settings.role!r}")
+        raise Halt(f"this agent does not support the role {settings.role!r}")
     return api_server if settings.etcd_servers else ROLES[settings.role]

@@ -36,7 +36,7 @@ class Agent(ServingLoop):
             etcd_servers=(self._try("etcd nodes", lambda: away.servers_in_use(self._settings)) if self._ready else None) or (),
         )
         # Also where it is not ready: those that it knows may be gone. No duty, because `_keep_options` edits the same manifest.
-        self._try("new etcd nodes", lambda: away.follow(self._settings))
+        self._try("updating etcd endpoints", lambda: away.follow(self._settings))
         return report
 
     def _duties(self):
@@ -48,5 +48,5 @@ class Agent(ServingLoop):
             self._issuing(self._ready),
             Duty("nodes", self._tidy_nodes, when=ready),
             Duty("renewing certificates", lambda: renew_certificates(own_kubeadm(settings)), HOURLY, ready, exclusive=True),
-            Duty("certificate for etcd", lambda: away.issue_certificate(settings), HOURLY, ready, exclusive=True),
+            Duty("issuing the etcd client certificate", lambda: away.issue_certificate(settings), HOURLY, ready, exclusive=True),
         ]

@@ -53,7 +53,7 @@ def boot(settings: Settings):
     elif settings.role == "join" and identity.phase in ("claimed", "join-begun"):
         join(settings, identity)
     else:
-        raise Halt(f"role {settings.role!r} does not go with a data disk that is {identity.phase!r}")
+        raise Halt(f"role {settings.role!r} conflicts with the data disk's phase {identity.phase!r}")
     run("systemctl", "enable", "kubelet")
     say(f"replica {settings.name} of cluster {settings.cluster} is up")
 

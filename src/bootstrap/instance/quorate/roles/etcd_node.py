@@ -45,7 +45,7 @@ def boot(settings: Settings):
     elif settings.role == "etcd-join" and identity.phase in ("claimed", "join-begun"):
         member.join(settings, identity)
     else:
-        raise Halt(f"role {settings.role!r} does not go with a data disk that is {identity.phase!r}")
+        raise Halt(f"role {settings.role!r} conflicts with the data disk's phase {identity.phase!r}")
     apart.forget_clients_key()
     run("systemctl", "enable", "kubelet")
     say(f"etcd node {settings.name} of cluster {settings.cluster} is up")

@@ -33,7 +33,7 @@ class Loopback:
             return False
         if days >= _URGENT_DAYS and not self._others_serve(announced):
             return False
-        say(f"restarting the API server: its loopback certificate ends in {days} days")
+        say(f"restarting the API server: its loopback certificate expires in {days} days")
         # The server drains itself: it fails /readyz for shutdown-delay-duration, then finishes its requests.
         # The kubelet starts it again.
         terminate("kube-apiserver", f"--advertise-address={self._settings.ip}")

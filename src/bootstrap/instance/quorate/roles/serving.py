@@ -79,7 +79,7 @@ class ServingLoop(Loop):
         Gives the API server its options, also where it is down, and answers the mark of those that it runs with. Ask afterwards whether
         it is ready: else the old process might answer for a new one that fails.
         """
-        self._try("options of the API server", lambda: api_options.follow(self._settings))
+        self._try("updating API server options", lambda: api_options.follow(self._settings))
         return api_options.in_use(self._settings)
 
     def _names(self):
@@ -91,7 +91,7 @@ class ServingLoop(Loop):
         groups = self._announced.draining
         has_pools = lambda: ready and (groups or self._has(ADD_ON))
         return [
-            Duty("keeping add-ons", lambda: self._keep(add_ons or ""), 0, lambda: ready and add_ons is not None, self._add_ons_report),
+            Duty("reconciling add-ons", lambda: self._keep(add_ons or ""), 0, lambda: ready and add_ons is not None, self._add_ons_report),
             Duty(
                 "backends",
                 lambda: backends.refresh(_api(), self._lease),
@@ -113,12 +113,12 @@ class ServingLoop(Loop):
                 lambda results: {"charts": (results or {}).get(charts)},
             ),
             Duty(
-                "nodes of pools",
+                "counting ready nodes",
                 lambda: self._pool_nodes.ready(_api(), self._has(FLANNEL)),
                 when=lambda: ready and self._has(ADD_ON),
                 report=lambda counts: {"nodes": counts},
             ),
-            Duty("nodes that are gone", lambda: self._pool_nodes.forget(_api(), groups), _POOLS_EVERY, has_pools),
+            Duty("deleting stale Nodes", lambda: self._pool_nodes.forget(_api(), groups), _POOLS_EVERY, has_pools),
             Duty("provider IDs", lambda: name_instances(_api(), self._settings), _PROVIDER_IDS_EVERY, lambda: ready and self._has(AUTOSCALER)),
             Duty(
                 "autoscaler",
@@ -135,13 +135,13 @@ class ServingLoop(Loop):
                 lambda _: {"draining": {group: known for group, known in self._drains.report.items() if ready and group in groups}},
             ),
             Duty(
-                "agents of nodes",
+                "counting outdated node agents",
                 lambda: count_behind(_api(), self._settings.cluster),
                 _POOLS_EVERY,
                 lambda: ready and self._has(ADD_ON),
                 lambda counts: {"nodeAgents": counts},
             ),
-            Duty("certificates of kubelets", lambda: self._kubelets.approve(_api()), _KUBELETS_EVERY, lambda: ready),
+            Duty("approving kubelet CSRs", lambda: self._kubelets.approve(_api()), _KUBELETS_EVERY, lambda: ready),
             Duty("loopback certificate", lambda: self._loopback.renew(_api(), self._announced), _LOOPBACK_EVERY, lambda: ready),
             Duty("mirrors", mirrors.follow, mirrors.FOLLOW_EVERY),
         ]
@@ -182,7 +182,7 @@ class ServingLoop(Loop):
         """Deletes Nodes of replicas that are gone, now and then. OSError, ValueError."""
         if self._is_due("tidy nodes", _NODES_EVERY):
             for name in self._nodes.tidy(tls.api_client(ADMIN), members, self._announced):
-                say(f"deleted the Node of {name}, which is gone")
+                say(f"deleted the Node of {name}, whose instance no longer exists")
 
 
 def _api():

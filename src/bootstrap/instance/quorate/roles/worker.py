@@ -50,7 +50,7 @@ def _join(settings: Settings):
     while True:
         ca = secrets.read(CA_CERTIFICATE, "1")
         if ca is None:
-            wait.because("no replica has said yet by what it is known")
+            wait.because("no replica has published the cluster's CA certificate yet")
             continue
         try:
             # A token lasts an hour: each attempt has one of its own.
