@@ -24,8 +24,9 @@ const pure = {
   change: { imports: ["cluster", "topology", "plan"], modules: ["node:util"] },
   doctor: { imports: ["cluster", "topology"], modules: [] },
   addons: { imports: ["cluster", "topology"], modules: [] },
+  monitoring: { imports: ["cluster", "topology"], modules: [] },
   bootstrap: { imports: [], modules: [] },
-  constructs: { imports: ["cluster", "topology", "addons", "bootstrap"], modules: ["node:crypto"] },
+  constructs: { imports: ["cluster", "topology", "addons", "monitoring", "bootstrap"], modules: ["node:crypto"] },
   probe: { imports: ["cluster", "topology", "backup", "plan"], modules: [] },
   propose: {
     imports: ["cluster", "topology", "plan", "change", "constructs", "probe"],
@@ -80,7 +81,7 @@ const edges = {
   cli: {
     imports: [
       ...["cluster", "topology", "backup", "plan", "doctor", "bootstrap", "constructs", "probe", "propose", "report"],
-      ...["import", "terraform", "local-cloud", "rehearse", "workflow", "adapters", "../package.json"],
+      ...["import", "monitoring", "terraform", "local-cloud", "rehearse", "workflow", "adapters", "../package.json"],
     ],
     modules: [...anyBuiltin, "commander", "yaml", "zod"],
   },

@@ -37,6 +37,7 @@ import { keptOutdated } from "./settings/kept-outdated.ts";
 import { keptAccess } from "./settings/secret-access.ts";
 import { find, healthyMembers, type Proposal } from "./situation.ts";
 import { unreachableRefusals, withUnreachable } from "./unreachable-zones.ts";
+import { defragment } from "./upkeep/defragment.ts";
 import { optionsByNow } from "./voters/api-options.ts";
 import { etcdServers } from "./voters/etcd-servers.ts";
 import { oldestEtcd } from "./voters/etcd-version.ts";
@@ -50,7 +51,7 @@ const mostSteps = 200;
  * The ordered steps from the observed topology (null: no cluster) to the desired one. Pure: the same arguments give the
  * same plan. Planning again from any topology that a step begins or ends with, or that a torn step leaves, arrives at
  * the same end (R11). A change that would break a safety rule gives errors and no steps.
- * `drift` is set back before all else. `clearance` counts only for a deletion, `evidence` only for a restore.
+ * `drift` is set back before all else. `clearance` counts only for a deletion, `evidence` for a restore or a defragmentation.
  */
 export function planChange(
   observed: Topology | null,
@@ -68,6 +69,12 @@ export function planChange(
     if (hasErrors(clearance.diagnostics)) return refusedPlan(cluster, observed, clearance.diagnostics);
     const deletion = deleteCluster(observed, cluster, clearance).map((proposal) => ({ ...proposal, health }));
     return finish(cluster, [...first, ...deletion], null, clearance.diagnostics);
+  }
+  if (request.kind === "defragment") {
+    const steps = defragment(observed, request, health, evidence.reports);
+    if ("refused" in steps) return refusedPlan(cluster, observed, [steps.refused]);
+    const seen = steps.map((step) => ({ ...step, health }));
+    return finish(cluster, [...first, ...seen], steps.at(-1)?.after ?? observed, letsInAgain(drift));
   }
   if (observed !== null) {
     const errors = [...unreachableRefusals(observed, desired), ...preflight(observed, desired)];
@@ -190,6 +197,7 @@ function inherit(current: Topology, desired: Topology, health: Health): Topology
     return {
       ...bare,
       ...(addOns === undefined ? {} : { addOns }),
+      ...(there?.defragmentation && { defragmentation: there.defragmentation }),
       role: there?.role ?? (isFirst ? instance.role : "join"),
       ...(fleet.votes && etcdVersion !== undefined ? { etcdVersion } : {}),
       ...(instance.etcdServers && { etcdServers: servers ?? known?.etcdServers ?? instance.etcdServers }),

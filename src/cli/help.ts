@@ -109,6 +109,14 @@ export const commandHelp: Readonly<Record<string, CommandHelp>> = {
       ["replace clusters/prod.yaml prod-c", "shows the steps, and asks before it starts"],
     ],
   },
+  defragment: {
+    group: change,
+    summary: "Shrink etcd's database, and end NOSPACE",
+    examples: [
+      ["defragment clusters/prod.yaml --dry-run", "only shows the steps"],
+      ["defragment clusters/prod.yaml", "shows the steps, and asks before it starts"],
+    ],
+  },
   restore: {
     group: change,
     summary: "Take a cluster back to a backup",
@@ -174,6 +182,11 @@ export const commandHelp: Readonly<Record<string, CommandHelp>> = {
     group: look,
     summary: "Print a kubeconfig with a short-lived certificate",
     examples: [["kubeconfig clusters/prod.yaml --hours 2 > kubeconfig", "is valid for 2 hours"]],
+  },
+  monitoring: {
+    group: look,
+    summary: "Write targets, alerts and a dashboard for Prometheus",
+    examples: [["monitoring clusters/prod.yaml --out prometheus", "run it again when instances come or go"]],
   },
   inventory: {
     group: look,

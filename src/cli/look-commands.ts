@@ -73,6 +73,15 @@ export function looking(root: Command, screen: Screen, finish: (code: ExitCode) 
     .action(async (file: string) => finish(await (await import("./inventory/inventory.ts")).inventory(file, screen)));
 
   root
+    .command("monitoring")
+    .description("Write the cluster's scrape targets, the alert rules and the dashboard, for a Prometheus of your own.")
+    .argument("<file>", "cluster file")
+    .option("--out <directory>", "folder for the three files", "monitoring")
+    .action(async (file: string, options: { out: string }) =>
+      finish(await (await import("./monitoring/monitoring.ts")).monitoring(file, options, screen)),
+    );
+
+  root
     .command("mirrors")
     .description("List the files, apt repositories, images and charts that the cluster's instances fetch.")
     .argument("<file>", "cluster file")

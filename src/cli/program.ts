@@ -123,6 +123,18 @@ export function program(screen: Screen, finish: (code: ExitCode) => void): Comma
       finish(await (await import("./apply/apply.ts")).applyFile(file, options, screen)),
     );
 
+  applyOptions(root.command("defragment"))
+    .description(
+      "Shrink etcd's database on one drained member at a time, the leader last. This also ends the alarm NOSPACE. It applies no change of the file.",
+    )
+    .argument("<file>", "cluster file")
+    .option("--dry-run", "only show the steps; change nothing", false)
+    .option("--plan <plan>", reviewedHelp)
+    .option("--yes", "apply without asking", false)
+    .action(async (file: string, options) =>
+      finish(await (await import("./apply/restore.ts")).applyOrPreview(file, { kind: "defragment" }, options, screen)),
+    );
+
   applyOptions(root.command("replace"))
     .description(
       "Replace a replica or an etcd node: delete it with its data, then create a new one with the same name. If the command is interrupted, run it again: it continues.",

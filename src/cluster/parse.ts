@@ -12,6 +12,7 @@ import { backupsHaveOwnBucket } from "./rules/backup.ts";
 import { chartRules } from "./rules/charts.ts";
 import { diskTypeFits } from "./rules/disk-type.ts";
 import { limitRules } from "./rules/limits.ts";
+import { monitoringRules } from "./rules/monitoring.ts";
 import { metricsHaveNetwork, nodesHaveNetwork } from "./rules/pod-network.ts";
 import { poolRules } from "./rules/pools.ts";
 import { namesAreUnique, namesInSharedZones } from "./rules/replica-names.ts";
@@ -50,6 +51,7 @@ const rules: readonly Rule[] = [
   inSection("endpoint", endpoint.rules),
   inSection("mirrors", mirrors.rules),
   chartRules,
+  ...monitoringRules,
   backupsHaveOwnBucket,
 ];
 

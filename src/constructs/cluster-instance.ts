@@ -114,6 +114,8 @@ export class ClusterInstance extends Construct {
       [metadataKey.kubernetesVersion]: instance.kubernetesVersion,
       ...(instance.etcdVersion && { [metadataKey.etcdVersion]: instance.etcdVersion }),
       ...(instance.backup && { [metadataKey.backup]: literal(instance.backup) }),
+      ...(instance.monitoring && { [metadataKey.monitoring]: literal(instance.monitoring) }),
+      ...(instance.defragmentation && { [metadataKey.defragmentation]: String(instance.defragmentation) }),
       [metadataKey.image]: instance.image,
       ...(instance.mirrors && { [metadataKey.mirrors]: literal(instance.mirrors) }),
       [metadataKey.startupScript]: startupScript,

@@ -2,6 +2,7 @@ import { addOnManifests } from "../addons/addons.ts";
 import { balancerRefusal } from "../addons/no-balancers/no-balancers.ts";
 import { startupScript } from "../bootstrap/startup-script.ts";
 import type { ClusterSpec } from "../cluster/cluster-spec.ts";
+import { withMonitoringChart } from "../monitoring/stack.ts";
 import { agentOf } from "../topology/agent.ts";
 import { desiredTopology } from "../topology/desired.ts";
 import type { Topology } from "../topology/topology.ts";
@@ -9,7 +10,7 @@ import { noBalancers, withAddOn } from "../topology/workloads/add-ons.ts";
 
 /** The topology that a cluster spec asks for, at rest, with instances that run this version's startup script. */
 export function desiredControlPlane(spec: ClusterSpec): Topology {
-  return desiredTopology(spec, startupScript(), addOnManifests(spec));
+  return desiredTopology(withMonitoringChart(spec), startupScript(), addOnManifests(spec));
 }
 
 /**

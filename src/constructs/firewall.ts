@@ -1,3 +1,4 @@
+import { metricsPort } from "../cluster/file/monitoring/monitoring.ts";
 import { fleetsOf } from "../topology/fleet.ts";
 import { gceName, logicalId } from "../topology/names.ts";
 import type { Topology } from "../topology/topology.ts";
@@ -25,7 +26,7 @@ type Rule = readonly [id: string, name: string, description: string, config: Par
  */
 export function firewall(scope: Construct, topology: Topology, endpointRanges: readonly string[]): ComputeFirewall[] {
   const { settings, outdated = [] } = topology;
-  const { name, network, endpoint } = settings;
+  const { name, network, endpoint, metricsCidrs } = settings;
   const replicas = gceName.replicaTag(name);
   const hasNodes = fleetsOf(topology).length > 1;
   const voters = hasNodes ? gceName.etcdNodeTag(name) : replicas;
@@ -94,6 +95,12 @@ export function firewall(scope: Construct, topology: Topology, endpointRanges: r
       `Pods and nodes of cluster ${name}, between its pools and replicas`,
       { allow: [{ protocol: "all" }], sourceRanges: [network.podCidr], sourceTags: nodes, targetTags: nodes },
     ],
+    [
+      logicalId.metrics,
+      gceName.metrics(name),
+      `Metrics of cluster ${name}`,
+      { allow: tcp(String(metricsPort)), sourceRanges: [...(metricsCidrs ?? [])], sourceTags: nodes, targetTags: all },
+    ],
   ];
   const missing = [
     // GCE applies a rule without ranges to every address: where nobody is allowed, there is no rule.
@@ -101,6 +108,7 @@ export function firewall(scope: Construct, topology: Topology, endpointRanges: r
     ...(outdated.includes("closedToNodes") ? [logicalId.nodes] : []),
     ...(hasNodes ? [] : [logicalId.etcdClients]),
     ...(admitsWorkers(topology) ? [] : [logicalId.workers]),
+    ...(metricsCidrs ? [] : [logicalId.metrics]),
   ];
   const rules = allowed.filter(([id]) => !missing.some((each) => each === id)).map(make);
   if (outdated.includes("openToOthers")) return rules;

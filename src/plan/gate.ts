@@ -40,6 +40,10 @@ export const checks = [
   "hashes-agree",
   /** The subject runs the agent of its metadata. If it is a pool's group, all its ready nodes do. */
   "agent-current",
+  /** The subject has finished the defragmentation that its metadata asks for. */
+  "defragmented",
+  /** No member of etcd is being defragmented. */
+  "none-defragmenting",
 ] as const;
 
 export type Check = (typeof checks)[number];

@@ -21,7 +21,14 @@ export type ChangeRequest =
       readonly acceptOutage?: boolean;
     }
   | RestoreRequest
+  | Defragmentation
   | Deletion;
+
+/** Give back the unused space of etcd's database on each member (C6). */
+export interface Defragmentation {
+  readonly kind: "defragment";
+  readonly acceptOutage?: boolean;
+}
 
 /** Start the cluster again from a backup or from a member's data (C4, C5). */
 export type RestoreRequest = (

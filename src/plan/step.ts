@@ -33,6 +33,8 @@ export interface StepTraits {
   readonly wholeCluster?: true;
   /** Replaces the agent of its subject, an instance or a pool's group, and restarts nothing else. */
   readonly updatesAgent?: true;
+  /** Pauses its subject's member of etcd, and restarts nothing. */
+  readonly defragments?: true;
   /** Its title belongs in a plan's headline: neither the number of replicas nor their names show what it does. */
   readonly inHeadline?: true;
 }
@@ -74,6 +76,7 @@ export const stepKinds = {
   "accept-restore": { wholeCluster: true },
   "finish-restore": { wholeCluster: true },
   "update-agent": { updatesAgent: true },
+  defragment: { defragments: true },
 } satisfies Record<string, StepTraits>;
 
 export type StepKind = keyof typeof stepKinds;

@@ -8,6 +8,7 @@ import { apiReady } from "./checks/api-ready.ts";
 import { balancersGone } from "./checks/balancers-gone.ts";
 import { certificateNames } from "./checks/certificate-names.ts";
 import { chartReady } from "./checks/chart-ready.ts";
+import { defragmented, noneDefragmenting } from "./checks/upkeep/defragmented.ts";
 import { drained } from "./checks/drained.ts";
 import { etcdHealthy } from "./checks/etcd-healthy.ts";
 import { etcdServers } from "./checks/etcd-servers.ts";
@@ -43,6 +44,8 @@ const judges = {
   restored,
   "hashes-agree": hashesAgree,
   "agent-current": agentCurrent,
+  defragmented,
+  "none-defragmenting": noneDefragmenting,
 } satisfies Record<Check, Judge>;
 
 /** Why a gate does not hold; undefined when it does. */

@@ -60,7 +60,7 @@ function alarms(reports: readonly StatusReport[], subjects: Subjects): Diagnosti
     refusal(
       "Q081",
       `etcd has an active alarm: ${raised.join(", ")}`,
-      "NOSPACE: compact and defragment the database, then disarm the alarm; CORRUPT: replace that replica first",
+      "NOSPACE: run `quorate defragment`; CORRUPT: replace that replica first",
     ).refused,
   ];
 }

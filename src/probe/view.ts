@@ -25,6 +25,8 @@ export interface View {
   readonly internalAddress: boolean;
   /** The hash of the agent that is announced to each instance and each group. */
   readonly agents?: ReadonlyMap<string, string | undefined>;
+  /** The round of defragmentation that is announced to each instance. */
+  readonly defragmentations?: ReadonlyMap<string, number | undefined>;
   readonly snapshot: Snapshot;
   /** How long the gate has been waited for, in milliseconds. */
   readonly waitedMs: number;

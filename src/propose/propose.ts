@@ -9,7 +9,7 @@ import type { Basis, Plan } from "../plan/plan.ts";
 import { type ChangeRequest, deletesCluster, type Evidence, restoresCluster, toReplace } from "../plan/request.ts";
 import type { ResourceChange } from "../plan/resource-change.ts";
 import type { ChangePlan } from "../plan/step.ts";
-import { healthOf } from "../probe/health.ts";
+import { healthOf, withoutNoSpace } from "../probe/health.ts";
 import { withCurrentAgents, withoutLegacyAgents } from "../probe/lagging-agents.ts";
 import { livePreflight } from "../probe/live-preflight.ts";
 import { missingAddOns } from "../probe/missing-add-ons.ts";
@@ -54,7 +54,10 @@ export interface Proposal {
  * for the first step, the plan is refused. Needs neither Terraform nor credentials.
  */
 export function propose(proposal: Proposal): Plan {
-  const { spec, observed, basis, request = { kind: "none" }, snapshot = null, zones, drift = [], made } = proposal;
+  const { spec, observed, basis, request = { kind: "none" }, zones, drift = [], made } = proposal;
+  const reports = proposal.snapshot ?? null;
+  const defragments = request.kind === "defragment";
+  const snapshot = reports && defragments ? withoutNoSpace(reports) : reports;
   const { acceptOutage } = spec.controlPlane;
   const asked: ChangeRequest = deletesCluster(request) ? request : { acceptOutage, ...request };
   const health = observed && snapshot && healthOf(observed, snapshot);
@@ -67,7 +70,7 @@ export function propose(proposal: Proposal): Plan {
     health,
     drift,
     clearance,
-    proposal.evidence,
+    defragments && reports ? { reports, warnings: [] } : proposal.evidence,
   );
   const missing = zones === undefined || deletesCluster(request) ? [] : missingZones(spec, zones);
   const fit =

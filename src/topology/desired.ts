@@ -49,6 +49,11 @@ export function desiredTopology(spec: ClusterSpec, startupScript: string, addOns
   };
 }
 
+function monitoringText({ workers }: ClusterSpec): string {
+  const sizes = byName(workers).map(({ name, size, autoscale }) => [name, size ?? autoscale?.min ?? 0]);
+  return JSON.stringify({ pools: Object.fromEntries(sizes) });
+}
+
 function etcdDisk({ etcd }: ClusterSpec, machineType: string): Disk {
   return { type: etcd.disk.type ?? fastestDisk(machineType), sizeGb: etcd.disk.sizeGb };
 }
@@ -67,6 +72,7 @@ function desiredInstance(
     machineType,
     ...bootOf(spec.image, machineType, bootDiskGb),
     ...(mirrors && { mirrors }),
+    ...(spec.addons.monitoring && { monitoring: monitoringText(spec) }),
     running: true,
     deletionProtection: spec.deletionProtection,
   };

@@ -51,6 +51,8 @@ export const logicalId = {
   /** The firewall rule for API servers, where etcd runs on nodes. */
   etcdClients: "etcd_clients",
   kubelet: "kubelet",
+  /** The firewall rule of the metrics port. */
+  metrics: "metrics",
   /** The firewall rules for the pods' network between replicas, and against everybody else. */
   nodes: "nodes",
   denyOthers: "deny_others",
@@ -107,6 +109,7 @@ export const gceName = {
   etcdPeers: (cluster: string) => `${cluster}-etcd-peers`,
   etcdClients: (cluster: string) => `${cluster}-etcd-clients`,
   kubelet: (cluster: string) => `${cluster}-kubelet`,
+  metrics: (cluster: string) => `${cluster}-metrics`,
   nodes: (cluster: string) => `${cluster}-nodes`,
   denyOthers: (cluster: string) => `${cluster}-deny-others`,
   ssh: (cluster: string) => `${cluster}-ssh-iap`,
@@ -180,6 +183,10 @@ export const metadataKey = {
   charts: "quorate-charts",
   /** Bucket and interval of backups, as JSON, on instances that run etcd. */
   backup: "quorate-backup",
+  /** Opens the metrics port. It has the size of each pool, as JSON. */
+  monitoring: "quorate-monitoring",
+  /** A number. If it changes, the agent defragments its member of etcd. */
+  defragmentation: "quorate-defragmentation",
   image: "quorate-image",
   /** GCE's own: people log in by their IAM roles, so that nobody's SSH key gets into the metadata. */
   osLogin: "enable-oslogin",

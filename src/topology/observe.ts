@@ -92,6 +92,7 @@ function observeInstances(view: View, prefix: "replica" | "etcd"): readonly Inst
       const metadata = instance.map("metadata");
       const forwards = prefix === "etcd" || instance.flag("can_ip_forward");
       const lacks = [...(forwards ? [] : ["can_ip_forward"]), ...lackingKeys(metadata)];
+      const defragmentation = Number.parseInt(metadata.text(metadataKey.defragmentation), 10);
       const boot = instance.block("boot_disk").block("initialize_params");
       return {
         name,
@@ -111,6 +112,8 @@ function observeInstances(view: View, prefix: "replica" | "etcd"): readonly Inst
         ...(metadata.has(metadataKey.apiServer) ? { apiServer: metadata.text(metadataKey.apiServer) } : {}),
         ...(metadata.has(metadataKey.addOns) ? { addOns: metadata.text(metadataKey.addOns) } : {}),
         ...(metadata.has(metadataKey.backup) ? { backup: metadata.text(metadataKey.backup) } : {}),
+        ...(metadata.has(metadataKey.monitoring) ? { monitoring: metadata.text(metadataKey.monitoring) } : {}),
+        ...(defragmentation > 0 ? { defragmentation } : {}),
         ...(metadata.has(metadataKey.charts) ? { charts: metadata.text(metadataKey.charts) } : {}),
         ...(metadata.has(metadataKey.seed) ? { seed: metadata.text(metadataKey.seed) } : {}),
         ...(metadata.has(metadataKey.mirrors) ? { mirrors: metadata.text(metadataKey.mirrors) } : {}),

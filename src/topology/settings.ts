@@ -11,17 +11,20 @@ import { sorted } from "./sorted.ts";
  */
 export interface ClusterSettings extends Pick<ClusterSpec, "name" | "project" | "region" | "network"> {
   readonly endpoint: EndpointSettings;
+  /** The ranges that may reach the metrics port, the pods' among them. Absent: it has no firewall rule. */
+  readonly metricsCidrs?: readonly string[];
 }
 
 /** Of each kind of endpoint. What the file says of the load balancer is in the topology itself. */
 type EndpointSettings<Wanted = ClusterSpec["endpoint"]> = Wanted extends unknown ? Omit<Wanted, "loadBalancer"> : never;
 
 /** The settings that a cluster spec asks for. */
-export function desiredSettings({ name, project, region, network, endpoint }: ClusterSpec): ClusterSettings {
+export function desiredSettings({ name, project, region, network, endpoint, addons }: ClusterSpec): ClusterSettings {
   const { loadBalancer: _, ...settings }: ClusterSpec["endpoint"] & { loadBalancer?: unknown } = endpoint;
   const lists = { allowedCidrs: sorted(endpoint.allowedCidrs), extraSans: sorted(endpoint.extraSans) };
   const natIps = sorted(network.natIps);
-  return { name, project, region, network: { ...network, natIps }, endpoint: { ...settings, ...lists } };
+  const metrics = addons.monitoring && { metricsCidrs: sorted([network.podCidr, ...addons.monitoring.allowedCidrs]) };
+  return { name, project, region, network: { ...network, natIps }, endpoint: { ...settings, ...lists }, ...metrics };
 }
 
 /**
@@ -50,7 +53,13 @@ export function observeSettings(view: View, instances: [string, Attributes][]): 
       ...endpointShape(metadata.endpoint.kind).settings?.(view),
       ...observeLists(view, instances),
     } as EndpointSettings,
+    ...observeMetrics(view),
   };
+}
+
+function observeMetrics(view: View): Pick<ClusterSettings, "metricsCidrs"> {
+  const rule = view.get(resourceType.firewall, logicalId.metrics);
+  return rule === undefined ? {} : { metricsCidrs: sorted(rule.texts("source_ranges")) };
 }
 
 /**
@@ -94,6 +103,7 @@ export function begunSettings(view: View, wanted: ClusterSettings): ClusterSetti
   const subnetwork = internal?.[1].text("subnetwork");
   return {
     ...wanted,
+    ...observeMetrics(view),
     region: region ? baseName(region) : wanted.region,
     network: {
       ...wanted.network,
@@ -126,7 +136,7 @@ function regionOf(zone: string): string {
 
 /** Fields of the file that may change on a cluster that exists. Every other setting is fixed when it is created. */
 const changeable: readonly string[] = [
-  ...["spec.network.egress", "spec.network.natIps"],
+  ...["spec.network.egress", "spec.network.natIps", "spec.metricsCidrs"],
   ...["spec.endpoint.allowedCidrs", "spec.endpoint.extraSans", "spec.endpoint.internalAddress"],
 ];
 

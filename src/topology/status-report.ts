@@ -49,6 +49,12 @@ export const statusReport = z.object({
   diskPercent: z.int().min(0).max(100).nullish(),
   /** The size of etcd's database on the disk. */
   dataBytes: z.int().min(0).nullish(),
+  /** What the database would take after a defragmentation. */
+  usedBytes: z.int().min(0).nullish(),
+  /** The quota that its member runs with. */
+  quotaBytes: z.int().min(0).nullish(),
+  /** The last round of defragmentation since the agent started. Absent if the agent cannot defragment. */
+  defragmentation: z.object({ round: z.int().nullable(), running: z.boolean(), error: reason.nullable() }).optional(),
   /** Those of the names in `spec.endpoint.extraSans` for which its API server has a certificate. Absent from reports of earlier versions. */
   extraSans: z
     .array(z.string().regex(/^[\w.-]{1,253}$/))

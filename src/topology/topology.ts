@@ -27,6 +27,10 @@ export interface Instance {
   readonly etcdDisk?: Disk;
   /** Where and how often its member of etcd takes backups, as JSON. Absent: never. */
   readonly backup?: string;
+  /** How often its member of etcd was told to defragment. Absent: never. */
+  readonly defragmentation?: number;
+  /** What its metrics need to know of the cluster, as JSON. Absent: it serves none. */
+  readonly monitoring?: string;
   /** Hosts where its API server finds etcd, such as `prod-etcd-b.europe-west1-b`. Absent where etcd runs beside it. */
   readonly etcdServers?: readonly string[];
   /** The cluster file's options for its API server, as JSON. Absent: none. */

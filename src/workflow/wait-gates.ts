@@ -1,6 +1,7 @@
 import { clip, printable } from "../cluster/printable.ts";
 import type { Gate } from "../plan/gate.ts";
 import { lagOf } from "../probe/checks/agent-current.ts";
+import { defragmentationFailed } from "../probe/checks/upkeep/defragmented.ts";
 import { judge, watched } from "../probe/gate.ts";
 import { nodesLeft } from "../probe/nodes-left.ts";
 import type { Snapshot, Watch } from "../probe/watch.ts";
@@ -26,8 +27,12 @@ const consoleLines = 20;
 /** Characters. */
 const longestLine = 400;
 
+const defragmentAgain =
+  "Check that the data disk has room for a second copy of the database, and run the command again. To give up, `quorate apply` sends traffic to all replicas again";
+
 /** Where there is more to say than to look at the replica. */
 const remedies: Partial<Record<Gate["check"], string>> = {
+  defragmented: defragmentAgain,
   "balancers-gone":
     "`kubectl describe service` shows the cause. Then run the same command again, or add --keep-balancers to delete the cluster anyway",
 };
@@ -78,6 +83,7 @@ async function waitGate(gate: Gate, wait: GateWait, seen: Snapshot | undefined):
     const groups = new Map((topology.pools ?? []).flatMap(sizesOfGroups));
     const kept = {
       agents: announcedAgents(topology),
+      defragmentations: new Map(allInstances(topology).map((each) => [each.name, each.defragmentation])),
       apiServers,
       addOns,
       charts: chartNames(topology.replicas),
@@ -93,6 +99,8 @@ async function waitGate(gate: Gate, wait: GateWait, seen: Snapshot | undefined):
     const hopeless = check === "agent-current" ? lagOf(subject, view)?.remedy : undefined;
     if (hopeless !== undefined)
       throw new RunError("agent-failed", `The update stops: ${unmet}`, hopeless, await consoleOf(subject, wait));
+    if (check === "defragmented" && defragmentationFailed(subject, view))
+      throw new RunError("agent-failed", unmet, defragmentAgain, await consoleOf(subject, wait));
     const left = nodesLeft(gate, view);
     if (left !== undefined) {
       if (left < (fewestLeft ?? left)) progressAt = clock.now();

@@ -3,7 +3,8 @@ import { instanceFile, instanceFiles } from "../../src/bootstrap/instance-files.
 
 /** Which packages a package may import, besides what is at the root and itself (docs/architecture.md). */
 const granted: Readonly<Record<string, readonly string[]>> = {
-  roles: ["agent", "backup", "endpoint", "etcd", "install", "kubeadm", "restore"],
+  roles: ["agent", "backup", "endpoint", "etcd", "install", "kubeadm", "metrics", "restore"],
+  metrics: ["agent", "kubeadm"],
   restore: ["agent", "backup", "etcd", "kubeadm"],
   backup: ["agent", "etcd"],
   kubeadm: ["endpoint", "etcd"],

@@ -37,6 +37,8 @@ const remote = {
   url: `${url}/other`,
   certificateAuthority: "-----BEGIN CERTIFICATE-----\nAAAA\n-----END CERTIFICATE-----",
 };
+const monitoring = (key: string) =>
+  `spec: { workers: [{ name: a, zones: [europe-west1-b], size: 1 }], addons: { monitoring: { ${key} } } }`;
 const auditRule = (one: object) => ({ audit: { rules: [{ level: "None", ...one }] } });
 
 /** Each key of the cluster file that changes what happens, with another value than that of `one`. */
@@ -116,6 +118,10 @@ const keys: Readonly<Record<string, string>> = {
   "spec.addons.cloudControllerManager": "spec: { addons: { cloudControllerManager: true } }",
   "spec.addons.persistentDisk": "spec: { addons: { persistentDisk: true } }",
   "spec.addons.volumeSnapshots": "spec: { addons: { volumeSnapshots: true } }",
+  "spec.addons.monitoring.install": monitoring("install: false"),
+  "spec.addons.monitoring.allowedCidrs": monitoring("allowedCidrs: [10.8.0.0/24]"),
+  "spec.addons.monitoring.chart": monitoring(`chart: "${url}/stack"`),
+  "spec.addons.monitoring.values": monitoring("values: { crds: { enabled: false } }"),
   "spec.addons.network": "spec: { addons: { network: flannel } }",
   "spec.addons.charts.name": chartsPart({ name: "other" }),
   "spec.addons.charts.chart": chartsPart({ chart: "oci://example.com/other" }),

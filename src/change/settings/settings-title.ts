@@ -19,6 +19,7 @@ export function settingsTitle(before: Topology, after: Topology): string {
     ...egressPart(before, after),
     ...addOnParts(before, after),
     ...rolloutParts(before, after),
+    ...metricsParts(before, after),
     ...chartParts(before, after),
     ...backupPart(before, after),
     ...(changedNames(before, after, (was, is) => was.mirrors !== is.mirrors).length > 0 ? ["update the mirrors"] : []),
@@ -88,6 +89,17 @@ function rolloutParts(before: Topology, after: Topology): string[] {
       ? `let nodes of pool ${name} drain ${rolloutPhrase(is[name])}`
       : `remove the rollout setting of pool ${name}`,
   );
+}
+
+function metricsParts(before: Topology, after: Topology): string[] {
+  const [was, is] = [before.settings.metricsCidrs, after.settings.metricsCidrs];
+  const isTold = changedNames(before, after, (old, now) => old.monitoring !== now.monitoring).length > 0;
+  if (is === undefined) return was !== undefined || isTold ? ["close the metrics port"] : [];
+  if (was?.join() === is.join()) return isTold ? ["update the pool sizes that alerts expect"] : [];
+  const others = is.filter((range) => range !== after.settings.network.podCidr);
+  return [
+    `open the metrics port to ${others.length === 0 ? "the cluster only" : `the cluster and ${rangeList(others)}`}`,
+  ];
 }
 
 function backupPart(before: Topology, after: Topology): string[] {

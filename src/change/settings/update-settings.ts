@@ -13,7 +13,7 @@ export function updateSettings(situation: Situation): Proposal | undefined {
   const after: Topology = {
     ...changedAll(upToDate, (instance, fleet) => {
       const replica = backingUp(
-        withMirrors(fleet.serves ? keeping(instance, target) : instance, target),
+        monitored(withMirrors(fleet.serves ? keeping(instance, target) : instance, target), target),
         fleet.of(target),
       );
       const wanted = find(target, fleet, replica.name);
@@ -54,6 +54,12 @@ function backingUp({ backup: _, ...instance }: Instance, [wanted]: readonly Inst
 function withMirrors({ mirrors: _, ...instance }: Instance, target: Topology): Instance {
   const mirrors = target.replicas[0]?.mirrors;
   return mirrors === undefined ? instance : { ...instance, mirrors };
+}
+
+/** Returns the instance with the wanted monitoring, also if it leaves. */
+function monitored({ monitoring: _, ...instance }: Instance, target: Topology): Instance {
+  const monitoring = target.replicas[0]?.monitoring;
+  return monitoring === undefined ? instance : { ...instance, monitoring };
 }
 
 /** The data disk, as big as it is wanted. It never shrinks, and never becomes one of another type. */

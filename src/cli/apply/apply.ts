@@ -140,6 +140,6 @@ const onlySetBack = new RunError(
 function operationOf(request: ChangeRequest | undefined): string {
   const replica = toReplace(request);
   if (replica !== undefined) return `replacement of ${replica}`;
-  if (restoresCluster(request)) return request.kind;
+  if (restoresCluster(request) || request?.kind === "defragment") return request.kind;
   return deletesCluster(request) ? "delete" : "apply";
 }

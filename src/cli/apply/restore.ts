@@ -1,7 +1,7 @@
 import { cloudName } from "../../adapters/cloud-name.ts";
 import { diagnosticsOf, readClusterFile, specOf } from "../../adapters/cluster-files.ts";
 import { hasErrors } from "../../cluster/diagnostic.ts";
-import type { RestoreRequest } from "../../plan/request.ts";
+import type { ChangeRequest, RestoreRequest } from "../../plan/request.ts";
 import { renderJson } from "../../report/json/json.ts";
 import { renderTerminal } from "../../report/terminal/terminal.ts";
 import type { ExitCode } from "../exit.ts";
@@ -26,7 +26,16 @@ export async function restore(
   options: RestoreOptions,
   screen: Screen,
 ): Promise<ExitCode> {
-  const request = { ...source, again: options.again, cancel: options.cancel };
+  return applyOrPreview(path, { ...source, again: options.again, cancel: options.cancel }, options, screen);
+}
+
+/** Applies a request. With `dryRun`, only prints its verified plan. */
+export async function applyOrPreview(
+  path: string,
+  request: ChangeRequest,
+  options: ApplyOptions & { readonly dryRun: boolean },
+  screen: Screen,
+): Promise<ExitCode> {
   if (!options.dryRun) return applyRequest(path, request, options, screen);
   const file = await readClusterFile(path);
   tellDiagnostics(screen, diagnosticsOf([file]), [file]);

@@ -2,6 +2,7 @@ import releases from "../../bootstrap/instance/quorate/install/releases.json" wi
 import type { ClusterSpec } from "../../cluster/cluster-spec.ts";
 import { minorOf } from "../../cluster/file/versions.ts";
 import { desiredControlPlane } from "../../constructs/desired.ts";
+import { withMonitoringChart } from "../../monitoring/stack.ts";
 import { allInstances } from "../../topology/fleet.ts";
 import { sorted } from "../../topology/sorted.ts";
 import type { Topology } from "../../topology/topology.ts";
@@ -25,7 +26,9 @@ export function mirrorContents(spec: ClusterSpec): readonly Fetched[] {
     ...downloads(spec, topology, families).flatMap((path) => files(path, spec)),
     ...repositories(families),
     ...images(spec, topology),
-    ...spec.addons.charts.map(({ chart, version }): Fetched => ({ kind: "chart", source: chart, detail: version })),
+    ...withMonitoringChart(spec).addons.charts.map(
+      ({ chart, version }): Fetched => ({ kind: "chart", source: chart, detail: version }),
+    ),
   ];
 }
 
@@ -37,7 +40,7 @@ function downloads(spec: ClusterSpec, { replicas }: Topology, families: readonly
         .replaceAll("{version}", program.version ?? spec.kubernetesVersion)
         .replaceAll("{arch}", family.endsWith("-arm64") ? "arm64" : "amd64"),
     );
-  const runHelm = spec.addons.charts.length === 0 ? [] : replicas.map(({ image }) => image);
+  const runHelm = replicas.filter(({ charts }) => charts !== undefined).map(({ image }) => image);
   return sorted([...Object.values(everywhere).flatMap((program) => paths(program, families)), ...paths(helm, runHelm)]);
 }
 

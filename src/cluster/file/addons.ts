@@ -1,5 +1,6 @@
 import * as z from "zod";
 import { charts } from "./charts/charts.ts";
+import { monitoring } from "./monitoring/monitoring.ts";
 import type { Section } from "./section.ts";
 
 const schema = z
@@ -28,6 +29,7 @@ const schema = z
       description:
         "Whether the CSI driver also takes snapshots of disks. It implies persistentDisk. You install Kubernetes' snapshot controller.",
     }),
+    monitoring,
     charts: charts.schema,
   })
   .meta({ title: "Add-ons", description: "Add-ons that Quorate manages in the cluster." })

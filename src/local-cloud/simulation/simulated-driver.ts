@@ -5,6 +5,7 @@ import type { DriverFactory, Machine } from "../driver.ts";
 import { asWrittenBy, bootedAgent, updateAgent } from "./agent.ts";
 import { backUp } from "./backups.ts";
 import { bootstrap } from "./bootstrap.ts";
+import { defragment, roundOf } from "./defragment.ts";
 import { type ChangeTimes, lead } from "./leader.ts";
 import { clusterName, isBalanced, poolOf } from "./machine-metadata.ts";
 import { orderOf } from "./seed.ts";
@@ -68,6 +69,7 @@ export function simulatedDriver(given: Partial<SimulationTimes> = {}): DriverFac
       metadataChanged: (machine) => {
         balance(world, machine);
         restartApi(world, machine);
+        defragment(world, machine);
       },
       membershipChanged: (machine) => balance(world, machine),
       changed: () => {},
@@ -111,6 +113,7 @@ function power(world: World, machine: Machine): void {
     waitsFor: "",
     startedWith: argumentsOf(machine),
     agent: bootedAgent(machine),
+    defragmentation: { round: roundOf(machine), begun: false },
   });
 }
 

@@ -5,6 +5,7 @@ import { noBalancers } from "../../topology/workloads/add-ons.ts";
 import { autoscaler } from "../../topology/workloads/autoscaling.ts";
 import type { Machine } from "../driver.ts";
 import { backupReport } from "./backups.ts";
+import { defragmentationReport } from "./defragment.ts";
 import { type Alive, type Etcd, learners, type Member, voters } from "./etcd.ts";
 import { addOns, charts, etcdServers, extraSans } from "./machine-metadata.ts";
 import { poolsReport } from "./pools.ts";
@@ -40,6 +41,7 @@ export function statusReport(
     certificateDays: replica.phase === "running" ? 364 : null,
     diskPercent: 1,
     dataBytes: member === undefined ? null : 20_480,
+    defragmentation: defragmentationReport(replica),
     extraSans: serves ? extraSans(machine) : [],
     etcdServers: serves ? (etcdServers(machine) ?? []) : [],
     // A simulated cluster has no keys that Google could be given. Drains wait for the autoscaler, so it counts as on.

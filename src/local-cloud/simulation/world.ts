@@ -29,6 +29,8 @@ export interface SimulatedReplica {
   /** The etcd nodes that its API server was started with, as metadata has them. */
   readonly startedWith?: string | undefined;
   readonly agent?: SimulatedAgent;
+  /** The round of defragmentation in its metadata, and whether it has acted on that since it booted. */
+  readonly defragmentation?: { readonly round: number; readonly begun: boolean };
 }
 
 /** What a disk holds: the member whose data it is, or a replica that has joined without one. */

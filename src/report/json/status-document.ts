@@ -36,6 +36,8 @@ const replica = z
     caDays: z.int().optional().describe("Whole days until the first of its CAs expires, if it reports that."),
     diskPercent: z.int().min(0).max(100).nullable().describe("How full its data disk is."),
     dataBytes: z.int().min(0).nullable().describe("Size of etcd's database on its disk."),
+    usedBytes: z.int().min(0).optional().describe("Size that the database would have after a defragmentation."),
+    quotaBytes: z.int().min(0).optional().describe("Size at which etcd refuses writes."),
     agent: z
       .object({
         hash: z.string().nullable().describe("null if it cannot update itself, or is on trial."),

@@ -44,5 +44,7 @@ const phrases = {
   "balancers-gone": () => "no Service has a load balancer",
   restored: (names, one) => `${names} ${one ? "has" : "have"} checked the restored data`,
   "hashes-agree": () => "all etcd members have the same data",
+  defragmented: (names) => `etcd on ${names} is defragmented`,
+  "none-defragmenting": () => "no etcd member is being defragmented",
   "agent-current": (names, one) => `${names} ${one ? "runs" : "run"} the new agent`,
 } satisfies Record<Check, (names: string, one: boolean) => string>;

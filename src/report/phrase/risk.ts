@@ -5,7 +5,7 @@ import { traits } from "../../plan/step.ts";
 import { isBegun } from "../../topology/observe-begun.ts";
 import { isVacant } from "../../topology/restore/remains.ts";
 import type { Topology } from "../../topology/topology.ts";
-import { lostAddress, widenedAccess } from "../risk/access.ts";
+import { lostAddress, widenedAccess, widenedMetrics } from "../risk/access.ts";
 import { lostAddOns } from "../risk/add-ons.ts";
 import { replacedAgents } from "../risk/agents.ts";
 import { changedOptions } from "../risk/api-server.ts";
@@ -108,6 +108,7 @@ function stakes(plan: Plan): readonly Stake[] {
       ? []
       : [
           ...lostAddress(from, to),
+          ...widenedMetrics(from, to),
           ...lostAddOns(from, to),
           ...changedMirrors(from, to),
           ...replacedAgents(from, to),

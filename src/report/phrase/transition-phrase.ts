@@ -21,6 +21,7 @@ export function transitionPhrase(from: Topology, to: Topology, steps: readonly D
     ...replacements(from, to, replacedNames(steps)),
     ...restartPhrases(to, steps),
     ...agents,
+    ...(steps.some((step) => traits(step).defragments) ? ["defragment etcd"] : []),
   ];
   const others = steps.filter((step) => traits(step).inHeadline && !onlyWithdrawsAccess(step));
   const titled = replicas.length === 0 && others.length === 0 ? steps : others;

@@ -19,6 +19,15 @@ export function widenedAccess(from: Topology | null, to: Topology): readonly Sta
   return [{ kind: "access", text: `Lets ${rangeList(added)} reach the API${was}` }];
 }
 
+/** Ranges outside the cluster that may read the metrics afterwards, and could not before. */
+export function widenedMetrics(from: Topology, { settings }: Topology): readonly Stake[] {
+  const added = newRanges(settings.metricsCidrs ?? [], [
+    settings.network.podCidr,
+    ...(from.settings.metricsCidrs ?? []),
+  ]);
+  return added.length === 0 ? [] : [{ kind: "access", text: `Lets ${rangeList(added)} read the metrics` }];
+}
+
 /** The endpoint's second address, where it goes: whoever uses it has to go to the first one before. */
 export function lostAddress(from: Topology, to: Topology): readonly Stake[] {
   return hasInternalAddress(from.settings) && !hasInternalAddress(to.settings)

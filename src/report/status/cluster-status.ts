@@ -135,6 +135,8 @@ function instanceStatus({ name, zone }: Instance, { health, reports, unreadable,
     ...(typeof report?.caDays === "number" && { caDays: report.caDays }),
     diskPercent: report?.diskPercent ?? null,
     dataBytes: report?.dataBytes ?? null,
+    ...(typeof report?.usedBytes === "number" && { usedBytes: report.usedBytes }),
+    ...(typeof report?.quotaBytes === "number" && { quotaBytes: report.quotaBytes }),
     ...(report && agent !== undefined && { agent: agentStatus(report, agent) }),
   };
 }

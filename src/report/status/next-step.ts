@@ -2,6 +2,7 @@ import { commandLine, fileCommand } from "../../cluster/quote.ts";
 import type { ClusterStatus, LockStatus, ReplicaStatus } from "../json/status-document.ts";
 import { updateAgents } from "./agents.ts";
 import { authorityRemedy, authorityWarning } from "./authority-expiry.ts";
+import { proposeDefragmentation } from "./fragmentation.ts";
 
 /** What a person does next about a cluster. */
 export interface NextStep {
@@ -47,6 +48,7 @@ const rules: readonly ((status: ClusterStatus, now: number) => NextStep | undefi
   renewCertificates,
   findNodes,
   updateAgents,
+  proposeDefragmentation,
   leaveAuthority,
 ];
 
@@ -101,8 +103,8 @@ function shrinkDatabase(status: ClusterStatus): NextStep | undefined {
   const full = instancesOf(status).filter(({ alarms }) => alarms.includes("NOSPACE"));
   if (full.length === 0) return undefined;
   return {
-    says: `etcd's database has reached its quota on ${namesOf(full)}. A larger disk does not help. To see how to free space:`,
-    commands: ["quorate explain Q081"],
+    says: `etcd's database has reached its quota on ${namesOf(full)}. A larger disk does not help. To free space and disarm the alarm:`,
+    commands: [fileCommand("defragment", status.file)],
   };
 }
 

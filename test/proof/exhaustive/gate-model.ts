@@ -35,6 +35,8 @@ export function opens({ check, subject }: Gate, world: World, announced: Topolog
     case "balancers-gone":
     case "restored":
     case "hashes-agree":
+    case "defragmented":
+    case "none-defragmenting":
     case "reached":
       return world.up(subject);
     case "agent-current":

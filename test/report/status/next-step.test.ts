@@ -31,7 +31,7 @@ test.each([
 test("a larger disk is no advice for a database that has reached its quota", () => {
   const { says, commands } = nextStep(statusOf(three, { "prod-c": { alarms: ["NOSPACE"], diskPercent: 20 } }), now);
   expect(says).toContain("etcd's database has reached its quota on prod-c");
-  expect(commands).toEqual(["quorate explain Q081"]);
+  expect(commands).toEqual(["quorate defragment clusters/prod.yaml"]);
 });
 
 test("a run that was killed keeps its lock, and nobody waits for it", () => {

@@ -27,9 +27,11 @@ class Refused(OSError):
 class Client:
     """Speaks JSON with one server, whose certificate must come from `ca`."""
 
-    def __init__(self, url: str, ca: str, certificate: str | None = None, key: str | None = None):
+    def __init__(self, url: str, ca: str | None, certificate: str | None = None, key: str | None = None):
         self._url = url
-        context = ssl.create_default_context(cafile=ca)
+        context = ssl.create_default_context(cafile=ca) if ca else ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
+        if not ca:
+            context.check_hostname, context.verify_mode = False, ssl.CERT_NONE
         if certificate is not None:
             context.load_cert_chain(certificate, key)
         self._open = urllib.request.build_opener(
@@ -71,7 +73,7 @@ def is_ready(host: str, port: int, timeout: float = 3):
         return False
 
 
-def api_client(kubeconfig: str):
+def api_client(kubeconfig: str, local_port: int | None = None):
     """A client by a kubeconfig with embedded certificates, as kubeadm writes them. OSError, ValueError."""
     text = read_file(kubeconfig) or ""
     server, credentials = _value_of("server", text), credentials_in(text)
@@ -82,6 +84,9 @@ def api_client(kubeconfig: str):
         os.fchmod(file.fileno(), 0o600)
         file.write(credentials.encode())
         file.flush()
+        if local_port:
+            # The controller manager and the scheduler sign their own certificates, so there is no CA to check.
+            return Client(f"https://127.0.0.1:{local_port}", None, file.name)
         return Client(server.strip("\"'"), f"{PKI}/ca.crt", file.name)
 
 

@@ -75,6 +75,9 @@ const chart = z
   })
   .meta({ title: "Helm chart", description: "One release of a chart." });
 
+/** The keys of a chart, for add-ons that are one. */
+export const chartFields = chart.shape;
+
 const schema = z.array(chart).default([]).meta({
   title: "Charts",
   description: "Helm charts that Quorate installs, upgrades and removes, as cluster-admin.",

@@ -39,6 +39,9 @@ class Loop:
         self._exclusive = threading.Lock()
         self._next_report = 0.0
         self._updates = Updates()
+        # The instance's metadata; empty until it is read.
+        self.attributes: dict[str, str] = {}
+        self._latest: tuple[float, dict[str, Any]] = (0, {})
 
     def run(self):
         """For ever. Nothing that goes wrong in one turn ends it."""
@@ -51,6 +54,13 @@ class Loop:
                 self._due.pop("settings", None)
             self._wake.clear()
             self._turn()
+
+    def recent_report(self) -> dict[str, Any]:
+        """Returns the last turn's report. OSError if the loop hangs."""
+        until, report = self._latest
+        if time.monotonic() > until:
+            raise OSError("no recent report")
+        return report
 
     def _observe(self) -> dict[str, Any]:
         """Looks at the instance, and returns the core of the report: see `status.report`."""
@@ -72,6 +82,7 @@ class Loop:
             if duty.name not in applying:
                 self._results.pop(duty.name, None)
             report |= self._try(f"{duty.name} (report)", lambda: duty.report(self._results.get(duty.name))) or {}
+        self._latest = (time.monotonic() + 60, report)
         # A turn that a metadata change has started early does its duties, but must not exceed the rate limit.
         if time.monotonic() >= self._next_report:
             self._try("report", lambda: self._report(report))
@@ -111,7 +122,7 @@ class Loop:
                     self._announced = parse_announced(attributes["quorate-members"])
                     self._add_ons = attributes.get("quorate-addons", "")
                     self._charts = attributes.get("quorate-charts", "")
-                    known = attributes
+                    known = self.attributes = attributes
                     self._wake.set()
             except (OSError, KeyError, ValueError):
                 time.sleep(2)

@@ -40,6 +40,8 @@ def report(
         "apiReady": api_ready,
         "acceptsEndpoint": accepts_endpoint,
         "dataBytes": view["data_bytes"],
+        "usedBytes": view.get("used_bytes"),
+        "quotaBytes": view.get("quota_bytes"),
         "extraSans": list(extra_sans),
         "etcdServers": sorted(etcd_servers),
         "apiServer": api_server,
@@ -59,6 +61,7 @@ def look(etcd: Etcd):
     """This member's own view of etcd: plain data, with the members as it alone knows them. OSError, ValueError."""
     status = etcd.status()
     own = {"memberId": status.id, "data_bytes": status.data_bytes}
+    own |= {"used_bytes": status.used_bytes, "quota_bytes": status.quota_bytes}
     if status.learner:
         # A learner answers nothing but this.
         return {**ABSENT, **own, "role": "learner"}

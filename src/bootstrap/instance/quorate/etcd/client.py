@@ -37,6 +37,10 @@ class Status:
     # The ID of its cluster, and its version of etcd.
     cluster: str = ""
     version: str = ""
+    # What the database would take after a defragmentation, and what it may take.
+    used_bytes: int = 0
+    quota_bytes: int = 0
+    revision: int = 0
 
 
 class Etcd:
@@ -60,6 +64,9 @@ class Etcd:
             data_bytes=int(answer.get("dbSize", "0")),
             cluster=_hex(answer["header"]["cluster_id"]),
             version=answer.get("version", ""),
+            used_bytes=int(answer.get("dbSizeInUse", "0")),
+            quota_bytes=int(answer.get("dbSizeQuota", "0")),
+            revision=int(answer["header"].get("revision", "0")),
         )
 
     def snapshot(self):
@@ -70,6 +77,15 @@ class Etcd:
         """(member ID, alarm) of each alarm that is raised."""
         answer = self._call("maintenance/alarm", {"action": "GET"})
         return tuple((_hex(each["memberID"]), each.get("alarm", "NONE")) for each in answer.get("alarms", []))
+
+    def disarm(self, member_id: str, alarm: str) -> None:
+        self._call("maintenance/alarm", {"action": "DEACTIVATE", "memberID": str(int(member_id, 16)), "alarm": alarm})
+
+    def compact(self, revision: int, timeout: float) -> None:
+        self._call("kv/compaction", {"revision": str(revision), "physical": True}, timeout)
+
+    def defragment(self, timeout: float) -> None:
+        self._call("maintenance/defragment", {}, timeout)
 
     def add_learner(self, host: str):
         """Adds a member that has no vote yet, at an instance's address."""

@@ -7,7 +7,7 @@ from quorate.agent import status
 from quorate.agent.duty import Duty
 from quorate.agent.loop import PERIOD
 from quorate.install import packages
-from quorate.roles.member import certificate_expiry, member_duties
+from quorate.roles.member import certificate_expiry, member_duties, upkeep_duties
 from quorate.roles.serving import ServingLoop, own_kubeadm
 from quorate.backup.duty import Backups
 from quorate.endpoint import endpoint_of
@@ -16,6 +16,7 @@ from quorate.etcd.client import Etcd, member_at
 from quorate.etcd.identity import is_etcd_settled
 from quorate.etcd.leader import Leader
 from quorate.etcd.takeover import Takeover
+from quorate.etcd.upkeep import Defragmentation
 from quorate.kubeadm.place import place_of_etcd
 from quorate.journal import Halt, say
 from quorate.kubeadm import api_options
@@ -81,6 +82,7 @@ class Agent(ServingLoop):
         self._leader = Leader(settings.name)
         self._takeover = Takeover(3 * PERIOD)
         self._backups = Backups(settings)
+        self._defragmentation = Defragmentation()
         self._local: Etcd | None = None
         self._view = status.ABSENT
         self._drained = self._serving = False
@@ -112,6 +114,7 @@ class Agent(ServingLoop):
             Duty("takeover", lambda: local and self._takeover.act(local, self._announced), when=lambda: follows),
             certificate_expiry(lambda: local),
             self._backups.duty(local, view),
+            *upkeep_duties(local, view, self._defragmentation, self.attributes),
             Duty("publishing traffic", lambda: local and self._leader.publish(local, self._serving), when=lambda: votes),
             self._issuing(view["role"] != "none"),
         ]

@@ -11,13 +11,15 @@ from quorate.etcd.client import Etcd, member_at
 from quorate.etcd.identity import claim, is_etcd_settled
 from quorate.etcd.leader import Leader
 from quorate.etcd.takeover import Takeover
+from quorate.etcd.upkeep import Defragmentation
 from quorate.install import mirrors, packages
 from quorate.journal import Halt, say
 from quorate.kubeadm import etcd_node as member
 from quorate.kubeadm.renewal import attempt, renew_certificates
+from quorate.metrics.server import Metrics
 from quorate.program import remove_drafts, run
 from quorate.restore import seed
-from quorate.roles.member import certificate_expiry, member_duties
+from quorate.roles.member import certificate_expiry, member_duties, upkeep_duties
 from quorate.roles.started import let_the_kubelet_start
 from quorate.settings import Settings
 
@@ -60,6 +62,8 @@ class Agent(Loop):
         self._leader = Leader(settings.name)
         self._takeover = Takeover(3 * PERIOD)
         self._backups = Backups(settings)
+        self._defragmentation = Defragmentation()
+        self._metrics = Metrics(self, settings.port)
         self._local: Etcd | None = None
         self._view = status.ABSENT
 
@@ -73,8 +77,10 @@ class Agent(Loop):
         follows = view["role"] == "follower"
         return [
             Duty("mirrors", mirrors.follow, mirrors.FOLLOW_EVERY),
+            self._metrics.duty(),
             *member_duties(view, self._leader, lambda: local and self._leader.act(local, view["memberId"], self._announced, False)),
             Duty("takeover", lambda: local and self._takeover.act(local, self._announced), when=lambda: follows),
             certificate_expiry(lambda: local),
             self._backups.duty(local, view),
+            *upkeep_duties(local, view, self._defragmentation, self.attributes),
         ]

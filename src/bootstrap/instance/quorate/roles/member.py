@@ -6,7 +6,9 @@ from typing import Any
 
 from quorate.agent.duty import Duty
 from quorate.etcd import disk
+from quorate.etcd.client import Etcd
 from quorate.etcd.leader import Leader
+from quorate.etcd.upkeep import Defragmentation, disarm
 from quorate.kubeadm.renewal import ca_days_left, days_left, renew_certificates
 from quorate.restore.duties import restore_duties
 
@@ -27,6 +29,21 @@ def member_duties(view: dict[str, Any], leader: Leader, lead: Callable[[], objec
         Duty("growing the data disk", disk.grow, HOURLY, lambda: joined),
         Duty("renewing certificates", renew_certificates, HOURLY, lambda: joined, exclusive=True),
         *restore_duties(view),
+    ]
+
+
+def upkeep_duties(
+    etcd: Etcd | None, view: dict[str, Any], defragmentation: Defragmentation, attributes: dict[str, str]
+) -> list[Duty]:
+    """`attributes`: the instance's metadata, or nothing until it is read."""
+    return [
+        Duty(
+            "defragmentation",
+            lambda: defragmentation.follow(etcd, attributes.get("quorate-defragmentation", "")),
+            when=lambda: attributes,
+            report=lambda _: {"defragmentation": defragmentation.report} if attributes else {},
+        ),
+        Duty("disarming NOSPACE", lambda: etcd and disarm(etcd), when=lambda: view["role"] == "leader"),
     ]
 
 

@@ -28,6 +28,7 @@ from quorate.kubeadm.commands import Kubeadm
 from quorate.kubeadm.configuration import ADMIN
 from quorate.kubeadm.workers import ADD_ON, Workers
 from quorate.metadata_guard import guard_metadata
+from quorate.metrics.server import Metrics
 from quorate.roles.loopback import Loopback
 from quorate.settings import Settings, current_settings
 
@@ -66,6 +67,7 @@ class ServingLoop(Loop):
         # The add-ons that are known to be there, and what was announced then.
         self._there: tuple[Iterable[str], str | None] = ((), None)
         self._releases = Charts(lease, Helm(ADMIN))
+        self._metrics = Metrics(self, settings.port)
 
     def _look(self):
         """Whether the replica is drained, and whether clients arrive. Ends the program where its settings have changed."""
@@ -144,6 +146,7 @@ class ServingLoop(Loop):
             Duty("approving kubelet CSRs", lambda: self._kubelets.approve(_api()), _KUBELETS_EVERY, lambda: ready),
             Duty("loopback certificate", lambda: self._loopback.renew(_api(), self._announced), _LOOPBACK_EVERY, lambda: ready),
             Duty("mirrors", mirrors.follow, mirrors.FOLLOW_EVERY),
+            self._metrics.duty(),
         ]
 
     def _has(self, add_on: str):
