@@ -2,6 +2,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { describe, expect, test } from "@jest/globals";
 import { clusterFile, specOf } from "../../src/adapters/cluster-files.ts";
 import { addOnManifests } from "../../src/addons/addons.ts";
+import { withMonitoringChart } from "../../src/monitoring/stack.ts";
 
 const read = (name: string) => readFileSync(`examples/charts/${name}`, "utf8");
 
@@ -15,7 +16,7 @@ describe.each(readdirSync("examples/charts"))("C3, C7: examples/charts/%s", (nam
 
   test("names only storage classes, ranges, zones and load balancers that its cluster has", () => {
     const spec = specOf(file);
-    const values = JSON.stringify(spec.addons.charts);
+    const values = JSON.stringify(withMonitoringChart(spec).addons.charts);
     const named = (pattern: RegExp) => values.match(pattern) ?? [];
     for (const each of named(/(?<="storageClassName":)"[^"]*"/g))
       expect(addOnManifests(spec)).toMatch(new RegExp(`"StorageClass",\\s+"metadata": {\\s+"name": ${each}`));

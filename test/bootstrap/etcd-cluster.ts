@@ -43,17 +43,22 @@ export class EtcdCluster {
   readonly #network = `127.${1 + Math.floor(Math.random() * 254)}.${Math.floor(Math.random() * 255)}`;
   readonly #hosts = new Map<string, string>();
   readonly #processes = new Map<string, ChildProcess>();
-  readonly #fsync: boolean;
+  readonly #flags: readonly string[];
 
-  private constructor(programs: string, directory: string, fsync: boolean) {
-    this.#fsync = fsync;
+  private constructor(programs: string, directory: string, flags: readonly string[]) {
+    this.#flags = flags;
     this.#programs = programs;
     this.#directory = directory;
   }
 
   /** Starts one voter for each name, and waits until they have elected a leader and all are healthy. */
-  static async start(programs: string, names: readonly string[], { fsync = false } = {}): Promise<EtcdCluster> {
-    const cluster = new EtcdCluster(programs, await mkdtemp(join(tmpdir(), "quorate-etcd-")), fsync);
+  static async start(
+    programs: string,
+    names: readonly string[],
+    { fsync = false, quotaBytes = 0 } = {},
+  ): Promise<EtcdCluster> {
+    const flags = [`--unsafe-no-fsync=${!fsync}`, `--quota-backend-bytes=${quotaBytes}`];
+    const cluster = new EtcdCluster(programs, await mkdtemp(join(tmpdir(), "quorate-etcd-")), flags);
     const hosts = [...Array(9).keys()].map((at) => `${cluster.#network}.${at + 1}`);
     // A peer is known by the address that it dials from too, which the kernel chooses.
     await makeCertificates(cluster.#directory, [...hosts, "127.0.0.1"]);
@@ -189,7 +194,7 @@ json.dump(etcd._call("maintenance/alarm", alarm), sys.stdout)`;
       `--initial-cluster-state=${state}`,
       // Tests count on who leads, which a busy processor or disk must not change.
       "--election-timeout=5000",
-      `--unsafe-no-fsync=${!this.#fsync}`,
+      ...this.#flags,
       ...certificates,
     ];
     this.#processes.set(

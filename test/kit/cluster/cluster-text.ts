@@ -41,6 +41,8 @@ export interface Wanted {
   /** Whether Services get load balancers, and claims persistent disks. */
   readonly cloudAddOns?: boolean;
   readonly charts?: readonly ChartSpec[];
+  /** `addons.monitoring`. */
+  readonly monitoring?: object;
   /** Nodes for workloads: how many, or keys of the file, by the pool's name. Each pool is in the zones of the replicas. */
   readonly pools?: Readonly<Record<string, number | object>>;
   /** Machine type of their nodes. */
@@ -86,12 +88,13 @@ export function clusterText(wanted: Wanted): string {
           ...(typeof size === "number" ? { size } : size),
           machineType: wanted.nodesMachineType,
         })),
-      addons: (wanted.podNetwork ?? wanted.charts) && {
+      addons: (wanted.podNetwork ?? wanted.charts ?? wanted.monitoring) && {
         network: wanted.podNetwork,
         metricsServer: wanted.metricsServer,
         cloudControllerManager: wanted.cloudAddOns,
         persistentDisk: wanted.cloudAddOns,
         charts: wanted.charts,
+        monitoring: wanted.monitoring,
       },
       mirrors: wanted.mirrors,
       terraform: {
