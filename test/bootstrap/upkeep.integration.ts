@@ -4,7 +4,7 @@ import { ask } from "../kit/python.ts";
 import { EtcdCluster } from "./etcd-cluster.ts";
 
 const names = ["prod-b", "prod-c", "prod-d"];
-const quotaBytes = 8 * 2 ** 20;
+const quotaBytes = 16 * 2 ** 20;
 const testMs = 300_000;
 let etcd: EtcdCluster;
 
@@ -47,9 +47,10 @@ test(
 );
 
 test("C6: a round that fails is reported with its reason", async () => {
-  const program = `from quorate.etcd.upkeep import Defragmentation
+  const program = `from quorate.etcd import upkeep
+upkeep.say = lambda _: None
 def answer():
-    defragmentation = Defragmentation()
+    defragmentation = upkeep.Defragmentation()
     for wanted in ("", "1"):
         defragmentation.follow(None, wanted)
     return defragmentation.report`;

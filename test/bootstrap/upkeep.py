@@ -8,6 +8,8 @@ from quorate.etcd.client import member_at
 from quorate.etcd.upkeep import Defragmentation, disarm
 from quorate.tls import Refused
 
+# The agent logs to standard output.
+answer, sys.stdout = sys.stdout, sys.stderr
 given = json.load(sys.stdin)
 etcd = member_at(given["host"])
 defragmentation = Defragmentation()
@@ -23,4 +25,4 @@ if given.get("disarm"):
     disarm(etcd)
 view = status.look(etcd)
 seen = {"role": view["role"], "bytes": view["data_bytes"], "quota": view["quota_bytes"], "alarms": len(etcd.alarms())}
-json.dump({**seen, **defragmentation.report, "refused": refused}, sys.stdout)
+json.dump({**seen, **defragmentation.report, "refused": refused}, answer)
