@@ -1,13 +1,15 @@
 import { type GcloudPlace, gcloudPlace } from "../../adapters/surroundings/gcloud-configuration.ts";
 import { ownAddress } from "../../adapters/surroundings/own-address.ts";
 import { zonesNow } from "../../adapters/surroundings/zones-now.ts";
+import { clientIp } from "../../local-cloud/namespaces/network/router.ts";
+import { localCloudUrl } from "../../terraform/environment.ts";
 
 /** What can be found out about somebody's world, so that `quorate init` proposes what is there, and takes nothing else. */
 export interface Surroundings {
   readonly gcloud: GcloudPlace;
   /** The zones of a region, none where there is no such region; undefined where nobody can say. */
   zones(project: string, region: string): Promise<readonly string[] | undefined>;
-  /** The IPv4 address of this machine on the internet; undefined where it cannot be found out. */
+  /** The IPv4 address of this machine as the cloud sees it; undefined where it cannot be found out. */
   address(): Promise<string | undefined>;
 }
 
@@ -24,7 +26,7 @@ export function surroundings(env = process.env): Surroundings {
       return asked;
     },
     address: () => {
-      address ??= ownAddress();
+      address ??= localCloudUrl(env) === undefined ? ownAddress() : Promise.resolve(clientIp);
       return address;
     },
   };
