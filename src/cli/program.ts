@@ -1,8 +1,8 @@
 import { Argument, Command, Option } from "commander";
 import packageJson from "../../package.json" with { type: "json" };
-import type { ApplyOptions } from "./apply/apply.ts";
+import { applyOptions, defaultGateTimeout, detailsHelp, reviewedHelp } from "./apply/apply-options.ts";
 import type { ReplaceOptions } from "./apply/replace.ts";
-import type { RestoreOptions } from "./apply/restore.ts";
+import { restoreCommands } from "./apply/restore-commands.ts";
 import { type Shell, shellScripts, shells } from "./completion/shell-scripts.ts";
 import type { DoctorOptions } from "./doctor.ts";
 import { editing } from "./edit/edit-commands.ts";
@@ -21,11 +21,7 @@ import type { Screen } from "./screen.ts";
 import type { ValidateOptions } from "./validate.ts";
 
 const { version } = packageJson;
-const reviewedHelp =
-  "apply without asking, but only this reviewed plan, or the rest of it: its digest, or a file from `quorate plan --format json`";
 const exitCodes = "\nExit codes: 0 if nothing changes, 2 if something changes, 1 after an error.";
-const defaultGateTimeout = 900;
-const detailsHelp = "also show the gates of each step, and what it does to each resource";
 
 /** The command line. `finish` takes the exit code of the command that ran. Commands are loaded when they are called. */
 export function program(screen: Screen, finish: (code: ExitCode) => void): Command {
@@ -149,7 +145,7 @@ export function program(screen: Screen, finish: (code: ExitCode) => void): Comma
       finish(await (await import("./apply/replace.ts")).replace(file, instance, options, screen)),
     );
 
-  restoring(root, screen, finish);
+  restoreCommands(root, screen, finish);
 
   applyOptions(root.command("delete"))
     .description(
@@ -164,7 +160,7 @@ export function program(screen: Screen, finish: (code: ExitCode) => void): Comma
       finish(await (await import("./apply/apply.ts")).deleteFile(file, options, screen)),
     );
 
-  kubeUpCommands(root, applyOptions, screen, finish);
+  kubeUpCommands(root, screen, finish);
 
   root
     .command("synth")
@@ -221,39 +217,6 @@ export function program(screen: Screen, finish: (code: ExitCode) => void): Comma
   return root;
 }
 
-function restoring(root: Command, screen: Screen, finish: (code: ExitCode) => void): void {
-  const command = (name: string) =>
-    applyOptions(root.command(name))
-      .argument("<file>", "cluster file")
-      .option("--dry-run", "only show the steps and what would be lost; change nothing", false)
-      .option("--plan <plan>", reviewedHelp)
-      .option("--yes", "apply without asking", false)
-      .option("--again", "start an interrupted run again instead of finishing it", false)
-      .addOption(
-        new Option("--cancel", "cancel an interrupted run that has deleted no instance yet")
-          .default(false)
-          .conflicts("again"),
-      );
-  const load = () => import("./apply/restore.ts");
-  command("restore")
-    .description(
-      "Take a cluster back to a backup, also if its instances and disks are gone. All later changes are lost. If the command is interrupted, `quorate apply` continues.",
-    )
-    .argument("[backup]", "ID from `quorate backups` (default: the newest)")
-    .action(async (file: string, backup: string | undefined, options: RestoreOptions) =>
-      finish(await (await load()).restore(file, { kind: "restore", backup }, options, screen)),
-    );
-  command("recover")
-    .description(
-      "Bring back a cluster that has lost etcd's quorum for good, from the newest data: a surviving member's, or a backup. If the command is interrupted, `quorate apply` continues.",
-    )
-    .option("--from <member>", "use the data disk of this replica or etcd node, and give up the others")
-    .action(async (file: string, options: RestoreOptions) => {
-      const request = { kind: "recover", from: options.from } as const;
-      finish(await (await load()).restore(file, request, options, screen));
-    });
-}
-
 function aboutItself(root: Command, screen: Screen, finish: (code: ExitCode) => void): void {
   root
     .command("completion")
@@ -302,25 +265,5 @@ function initial(root: Command, screen: Screen, finish: (code: ExitCode) => void
     .option("--yes", "do not ask; use the default for each missing option", false)
     .action(async (directory: string, options: InitOptions) =>
       finish(await (await import("./init/init.ts")).init(directory, options, screen)),
-    );
-}
-
-function applyOptions(command: Command): Command {
-  return command
-    .option("--details", detailsHelp, false)
-    .addOption(
-      new Option("--format <format>", "output format; json writes one event on each line")
-        .choices(["text", "json"] satisfies ApplyOptions["format"][])
-        .default("text"),
-    )
-    .addOption(
-      new Option("--lock-timeout <seconds>", "how long to wait if another run, or another Terraform, holds a lock")
-        .default(0)
-        .argParser(parseWholeNumber),
-    )
-    .addOption(
-      new Option("--gate-timeout <seconds>", "how long to wait at each gate for the cluster to be ready")
-        .default(defaultGateTimeout)
-        .argParser(parseWholeNumber),
     );
 }

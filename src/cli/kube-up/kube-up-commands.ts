@@ -1,17 +1,13 @@
 import type { Command } from "commander";
+import { applyOptions } from "../apply/apply-options.ts";
 import type { ExitCode } from "../exit.ts";
 import type { Screen } from "../screen.ts";
 import type { KubeUpOptions } from "./kube-up.ts";
 
 const fileHelp = "cluster file (default: clusters/<KUBE_GCE_INSTANCE_PREFIX>.yaml, or clusters/kubernetes.yaml)";
 
-/** Adds the commands that read the environment variables of kube-up. `applyOptions` adds the options of an apply. */
-export function kubeUpCommands(
-  root: Command,
-  applyOptions: (command: Command) => Command,
-  screen: Screen,
-  finish: (code: ExitCode) => void,
-): void {
+/** Adds the commands that read the environment variables of kube-up. */
+export function kubeUpCommands(root: Command, screen: Screen, finish: (code: ExitCode) => void): void {
   applyOptions(root.command("kube-up"))
     .description(
       "Like cluster/kube-up.sh: create a cluster in KUBE_GCE_ZONE, or add a replica there if KUBE_REPLICATE_EXISTING_MASTER is true. Writes the cluster file, and applies it.",
