@@ -15,6 +15,12 @@ export interface Family {
 
 const small = 2;
 const five = { mostObserved: 5, mostDesired: 5 } as const;
+const restartsAndLosses: Scope = {
+  fates: ["keep", "leave", "restart", "new"],
+  lives: ["healthy", "unhealthy", "vanished", "stopped"],
+  mostObserved: 3,
+  mostDesired: 3,
+};
 
 export const families: readonly Family[] = [
   {
@@ -76,35 +82,20 @@ export const families: readonly Family[] = [
   },
   {
     name: "change machine types where instances have vanished or were stopped",
-    scope: {
-      fates: ["keep", "leave", "restart", "new"],
-      lives: ["healthy", "unhealthy", "vanished", "stopped"],
-      mostObserved: 3,
-      mostDesired: 3,
-    },
+    scope: restartsAndLosses,
     ask: "change",
     share: 0.02,
   },
   {
     name: "bring a new agent, by a restart or in place, while replicas come and go",
-    scope: {
-      fates: ["keep", "leave", "restart", "new"],
-      lives: ["healthy", "unhealthy", "vanished", "stopped"],
-      mostObserved: 3,
-      mostDesired: 3,
-    },
+    scope: restartsAndLosses,
     ask: "change",
     share: 0.02,
     newAgent: true,
   },
   {
     name: "replace a replica where others restart, have vanished or were stopped",
-    scope: {
-      fates: ["keep", "leave", "restart", "new"],
-      lives: ["healthy", "unhealthy", "vanished", "stopped"],
-      mostObserved: 3,
-      mostDesired: 3,
-    },
+    scope: restartsAndLosses,
     ask: "replace",
     share: 0.03,
   },
