@@ -1,6 +1,6 @@
 /**
  * `npm run demo`: a cluster's life on a local cloud, through the real command line, Terraform and google provider. One
- * replica, three, one, three again, and a recovery from the loss of two, under the same IP. Exit code 0 only if everything went as it should.
+ * replica, three, and a recovery from the loss of two, under the same IP. Exit code 0 only if everything went as it should.
  */
 import { chmod, writeFile } from "node:fs/promises";
 import { join, relative } from "node:path";
@@ -22,8 +22,6 @@ const example = (name: string) => join(root, "examples", "demo", name);
 const turns: readonly Turn[] = [
   { title: "Create with one replica", source: example("one-replica.yaml") },
   { title: "Grow to three replicas", source: example("three-replicas.yaml") },
-  { title: "Shrink to one replica", source: example("one-replica.yaml") },
-  { title: "Grow to three again", source: example("three-replicas.yaml") },
 ];
 
 const page = new Page();
@@ -35,7 +33,7 @@ try {
 }
 
 async function play(): Promise<boolean> {
-  page.heading("Quorate: one replica, three, back, and a recovery, under one IP");
+  page.heading("Quorate: one replica, three, and a recovery, under one IP");
   page.line(
     "Terraform and the google provider are real. Google Cloud is a local one in this process, and the\n" +
       "control planes on its instances are simulated. No account is needed, and Google is never called.\n",
@@ -89,7 +87,7 @@ The cluster is still there. Go on with it:
 
   cd ${shownDirectory}
   eval "$(./quorate local start)"      # the local cloud, in the background
-  ./quorate plan demo.yaml             # change demo.yaml first: other zones, five replicas, a mistake
+  ./quorate plan demo.yaml             # change demo.yaml first: one replica, five, other zones, a mistake
   ./quorate apply demo.yaml            # press Ctrl-C in the middle, then run it again
   ./quorate delete demo.yaml
   eval "$(./quorate local stop)"

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../schema/cluster.schema.json
-# What `npm run demo` begins and ends with: one replica, which holds the endpoint's IP itself.
+# What `npm run demo` begins with: one replica, which holds the endpoint's IP itself.
 apiVersion: quorate.dev/v1
 kind: Cluster
 metadata:
