@@ -2,7 +2,7 @@
  * `npm run bench`: what the command line costs as it is bundled, beside peers in the same run.
  *
  * --json prints one JSON document instead of tables; --runs N times each cold program so often (default 11); --fleets
- * N,M,… plans that many cluster files (default 10,100,1000).
+ * N,M,… plans that many cluster files (default 10,100,1000); --baseline COMMIT also measures that commit, in turns.
  */
 import { rmSync } from "node:fs";
 import { mkdtemp, readdir, stat } from "node:fs/promises";
@@ -11,7 +11,7 @@ import { join } from "node:path";
 import { parseArgs } from "node:util";
 import { type ColdTime, coldTimes } from "./cold.ts";
 import { cpuPerFile, type FleetCost, fleetCosts } from "./fleet.ts";
-import { wallMs } from "./measure.ts";
+import { buildPrograms } from "./programs.ts";
 import { table } from "./table.ts";
 
 const { values } = parseArgs({
@@ -19,19 +19,17 @@ const { values } = parseArgs({
     json: { type: "boolean", default: false },
     runs: { type: "string", default: "11" },
     fleets: { type: "string", default: "10,100,1000" },
+    baseline: { type: "string", multiple: true, default: [] },
   },
 });
-const root = join(import.meta.dirname, "..");
 const bundles = await mkdtemp(join(tmpdir(), "quorate-bench-"));
 process.on("exit", () => rmSync(bundles, { recursive: true, force: true }));
-const program = join(bundles, "cli.js");
 
-const build = [join(root, "scripts", "build.ts"), "--out", bundles];
-await wallMs({ program: process.execPath, args: build, cwd: root });
+const programs = await buildPrograms(bundles, values.baseline);
 const sizes = await bundleSizes();
-const cold = await coldTimes(program, Number(values.runs));
+const cold = await coldTimes(programs, Number(values.runs));
 const fleets: FleetCost[] = [];
-for (const files of values.fleets.split(",").map(Number)) fleets.push(...(await fleetCosts(program, files)));
+for (const files of values.fleets.split(",").map(Number)) fleets.push(...(await fleetCosts(programs, files)));
 const machine = { cpu: cpus()[0]?.model ?? "unknown", cores: availableParallelism(), load: loadavg()[0] ?? 0 };
 
 if (values.json) {

@@ -2,6 +2,7 @@ import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type Command, median, wallMs } from "./measure.ts";
+import type { Program } from "./programs.ts";
 import { terraformPlan } from "./terraform-plan.ts";
 
 /** How long one program takes, from a process's start to its end. */
@@ -20,7 +21,7 @@ const plan = ["plan", example("three-replicas.yaml"), "--from", example("one-rep
  * Times an offline plan beside an empty Node program, and beside what people would run without Quorate: `cdktf synth` and
  * `terraform plan`. They take turns, so that whatever else the machine does meets them all.
  */
-export async function coldTimes(program: string, runs: number): Promise<ColdTime[]> {
+export async function coldTimes(programs: readonly Program[], runs: number): Promise<ColdTime[]> {
   const directory = await mkdtemp(join(tmpdir(), "quorate-cold-"));
   const terraform = await terraformPlan(directory);
   try {
@@ -31,16 +32,15 @@ export async function coldTimes(program: string, runs: number): Promise<ColdTime
       args,
       ...more,
     });
+    const plans = (name: string, env: NodeJS.ProcessEnv) =>
+      programs.map(({ suffix, path }): [string, Command] => [
+        name + suffix,
+        node([path, ...plan], { exitCode: 2, env }),
+      ]);
     const commands: [name: string, command: Command][] = [
       ["empty Node program", node([empty])],
-      [
-        "quorate plan, nothing compiled before",
-        node([program, ...plan], { exitCode: 2, env: { NODE_DISABLE_COMPILE_CACHE: "1" } }),
-      ],
-      [
-        "quorate plan",
-        node([program, ...plan], { exitCode: 2, env: { NODE_COMPILE_CACHE: join(directory, "compiled") } }),
-      ],
+      ...plans("quorate plan, nothing compiled before", { NODE_DISABLE_COMPILE_CACHE: "1" }),
+      ...plans("quorate plan", { NODE_COMPILE_CACHE: join(directory, "compiled") }),
       [
         "cdktf synth, three stacks",
         {

@@ -4,12 +4,19 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { type Cost, costOf } from "./measure.ts";
+import type { Program } from "./programs.ts";
 
 /** What one command has cost for a fleet of clusters. */
 export interface FleetCost extends Cost {
-  readonly task: "synth" | "create" | "grow";
+  readonly task: string;
   readonly files: number;
 }
+
+const tasks = [
+  ["synth", ["synth", "--out", "synthesized"], 0],
+  ["create", ["plan"], 2],
+  ["grow", ["plan", "--from-git", "HEAD"], 2],
+] as const;
 
 /** Milliseconds of CPU time for each file, the program's start included. */
 export function cpuPerFile({ cpuMs, files }: FleetCost): number {
@@ -17,10 +24,10 @@ export function cpuPerFile({ cpuMs, files }: FleetCost): number {
 }
 
 /**
- * Costs of one command line, `program`, for that many cluster files: their configurations, plans that create three
+ * Costs of each program for that many cluster files: their configurations, plans that create three
  * replicas each, and plans that go from one replica to three each.
  */
-export async function fleetCosts(program: string, files: number): Promise<FleetCost[]> {
+export async function fleetCosts(programs: readonly Program[], files: number): Promise<FleetCost[]> {
   const directory = await mkdtemp(join(tmpdir(), "quorate-fleet-"));
   try {
     const git = (...args: string[]) => promisify(execFile)("git", [...identity, ...args], { cwd: directory });
@@ -29,16 +36,15 @@ export async function fleetCosts(program: string, files: number): Promise<FleetC
     await git("add", ".");
     await git("commit", "--quiet", "--message", "one replica each");
     await writeFleet(directory, files, "bcd");
-    const run = async (task: FleetCost["task"], args: readonly string[], exitCode: number): Promise<FleetCost> => ({
-      task,
-      files,
-      ...(await costOf({ program: process.execPath, args: [program, ...args], cwd: directory, exitCode })),
-    });
-    return [
-      await run("synth", ["synth", "--out", "synthesized"], 0),
-      await run("create", ["plan"], 2),
-      await run("grow", ["plan", "--from-git", "HEAD"], 2),
-    ];
+    const costs: FleetCost[] = [];
+    for (const [task, args, exitCode] of tasks) {
+      for (const { suffix, path } of programs) {
+        const cost = await costOf({ program: process.execPath, args: [path, ...args], cwd: directory, exitCode });
+        costs.push({ task: task + suffix, files, ...cost });
+        await rm(join(directory, "synthesized"), { recursive: true, force: true });
+      }
+    }
+    return costs;
   } finally {
     await rm(directory, { recursive: true, force: true });
   }
