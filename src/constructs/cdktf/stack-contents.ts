@@ -20,18 +20,31 @@ export interface StackContents {
   readonly locals?: Attributes;
 }
 
-/** The resources and local values of a stack, as its `toTerraform` has them. The stack may not refer to other stacks. */
+/** The resources and local values of a stack, as its `toTerraform` has them. The stack may have no dynamic blocks, and may not refer to others. */
 export function contentsOf(stack: TerraformStack): StackContents {
   return collect(stack, (element) => {
-    const { resource } = element.toTerraform() as { resource: Resources };
-    return resource[element.terraformResourceType]?.[element.friendlyUniqueId] ?? {};
+    const resource = element as unknown as Synthesizable;
+    if (Object.keys(resource.rawOverrides).length > 0)
+      return element.toTerraform().resource[element.terraformResourceType][element.friendlyUniqueId];
+    return {
+      ...resource.synthesizeAttributes(),
+      ...inSnakeCase(element.terraformMetaArguments),
+      "//": resource.constructNodeMetadata,
+    };
   });
 }
 
-/**
- * The same without what only tells Terraform how to go about a resource, such as what it depends on, which costs less.
- * The stack may have no overrides and no dynamic blocks.
- */
+/** Renames the keys that have values, also in a block such as `lifecycle`. cdktf runs three expressions over each key, with or without a value. */
+function inSnakeCase(block: object): Attributes {
+  const renamed: Record<string, unknown> = {};
+  for (const [key, value] of Object.entries(block)) {
+    if (value === undefined) continue;
+    renamed[key.replace(/[A-Z]/g, "_$&").toLowerCase()] = value.constructor === Object ? inSnakeCase(value) : value;
+  }
+  return renamed;
+}
+
+/** The same without what only tells Terraform how to go about a resource, such as what it depends on, which costs less. It ignores overrides. */
 export function attributesOf(stack: TerraformStack): StackContents {
   return collect(stack, (element) => (element as unknown as Synthesizable).synthesizeAttributes());
 }
@@ -39,6 +52,8 @@ export function attributesOf(stack: TerraformStack): StackContents {
 /** Where the bindings write their attributes; by its type, only for cdktf's eyes. */
 interface Synthesizable {
   synthesizeAttributes(): Attributes;
+  readonly constructNodeMetadata: Attributes;
+  readonly rawOverrides: Attributes;
 }
 
 function collect(stack: TerraformStack, read: (resource: TerraformResource) => Attributes): StackContents {
