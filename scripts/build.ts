@@ -3,10 +3,11 @@
  * need nothing but Node. The same sources and lock file give the same bytes.
  * `--out DIR` writes them elsewhere.
  */
-import { chmod, readFile, rm, writeFile } from "node:fs/promises";
+import { chmod, mkdir, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
 import { type BuildOptions, build } from "esbuild";
+import { bundleChunks } from "./bundle-chunks.ts";
 import { inlineDiagnostics } from "./inline-diagnostics.ts";
 import { inlineInstanceFiles } from "./inline-instance-files.ts";
 import { inlineNetworkExamples } from "./inline-network-examples.ts";
@@ -14,6 +15,7 @@ import { inlineRelease } from "./inline-release.ts";
 import { inlineWorkflows } from "./inline-workflows.ts";
 import { leaveOutArchives } from "./leave-out-archives.ts";
 import { setUpLate } from "./set-up-late.ts";
+import { trimBindings } from "./trim-bindings.ts";
 
 const { values } = parseArgs({ options: { out: { type: "string", default: "dist" } } });
 
@@ -33,17 +35,13 @@ const options: BuildOptions = {
     inlineWorkflows,
     leaveOutArchives,
     setUpLate,
+    trimBindings,
   ],
 };
 await rm(join(values.out, "cli"), { recursive: true, force: true });
 await build({ ...options, entryPoints: { cli: "src/launcher.ts" } });
-await build({
-  ...options,
-  entryPoints: { "cli/main": "src/cli/main.ts" },
-  format: "cjs",
-  outExtension: { ".js": ".cjs" },
-  define: { "import.meta.dirname": "__dirname" },
-});
+await mkdir(join(values.out, "cli"));
+await writeFile(join(values.out, "cli", "main.cjs"), await bundleChunks("src/cli/main.ts", options));
 await build({
   ...options,
   entryPoints: { index: "src/action.ts" },
@@ -52,8 +50,4 @@ await build({
     js: 'import { createRequire as quorateRequire } from "node:module"; const require = quorateRequire(import.meta.url);',
   },
 });
-// esbuild leaves other characters in regular expressions, and a single one makes V8 hold the whole source in two bytes each.
-const main = join(values.out, "cli", "main.cjs");
-const escaped = (letter: string) => `\\u${letter.charCodeAt(0).toString(16).padStart(4, "0")}`;
-await writeFile(main, (await readFile(main, "utf8")).replace(/[\u0080-\uffff]/g, escaped));
 await chmod(join(values.out, "cli.js"), 0o755);

@@ -1,9 +1,9 @@
 import type { Plugin } from "esbuild";
 
-const packages = /^(semver|json-stable-stringify)$/;
-const importers = /[\\/]node_modules[\\/]cdktf[\\/]lib[\\/]/;
+const packages = /^(semver|json-stable-stringify|(node:)?child_process)$/;
+const importers = /[\\/]node_modules[\\/](cdktf|commander)[\\/]lib[\\/]/;
 
-/** Has a bundle set up some packages of cdktf's when they are used first: a plan never does. */
+/** Has a bundle set up some packages of cdktf's and commander's when they are used first: a plan never does. */
 export const setUpLate: Plugin = {
   name: "set-up-late",
   setup(build) {

@@ -85,7 +85,8 @@ export function parseClusterFile(text: string, file: string): ParsedClusterFile 
     ...violations.map(({ path, problem }) => diagnose(problem, here.positionOf(path))),
   ].toSorted(inFileOrder);
   if (document === undefined || draft === undefined || hasErrors(diagnostics)) return { diagnostics, source };
-  const spec = clusterSpec.parse(draft);
+  // Compiling a parser takes longer than it saves, even for a thousand files.
+  const spec = clusterSpec.parse(draft, { jitless: true });
   if (!diagnostics.some(({ code }) => code === "Q118")) return { spec, diagnostics, source };
   const charts = readShape(clusterFile, document, "yaml-1.2").draft?.spec?.addons?.charts ?? [];
   return { spec: { ...spec, yaml12Values: charts.map((chart) => chart?.values) }, diagnostics, source };

@@ -1,8 +1,11 @@
 import { spawnSync } from "node:child_process";
-import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { globSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "@jest/globals";
+import { clusterFile, specOf } from "../../src/adapters/cluster-files.ts";
+import { standaloneControlPlane } from "../../src/constructs/desired.ts";
+import { stackSettings, synth } from "../../src/constructs/synth.ts";
 
 const root = join(import.meta.dirname, "../..");
 let out: string;
@@ -35,9 +38,27 @@ test("the bundled command line asks Google's library for credentials, and says w
   expect(said).not.toMatch(/defect/);
 });
 
-test("the bundled command line synthesizes", () => {
-  const { status, said } = bundled(["synth", join(root, "examples/three-replicas.yaml")], {});
-  expect({ status, said }).toMatchObject({ status: 0, said: expect.stringContaining("cdk.tf.json") });
+// The bundle leaves out most of the provider's bindings.
+test.each(globSync("examples/*.yaml", { cwd: root }))(
+  "the bundled command line synthesizes %s as the sources do",
+  (example) => {
+    const file = join(root, example);
+    const spec = specOf(clusterFile(file, readFileSync(file, "utf8")));
+    expect(bundled(["synth", file], {}).status).toBe(0);
+    const made = JSON.parse(readFileSync(join(out, "cdktf.out/stacks", spec.name, "cdk.tf.json"), "utf8"));
+    expect(made).toEqual(synth(stackSettings(spec), standaloneControlPlane(spec, false)));
+  },
+);
+
+test("a command that needs more chunks than its earlier runs adds them to the compiled code", () => {
+  const caches = mkdtempSync(join(out, "caches-"));
+  const kept = join(caches, "quorate", "compiled");
+  const sizeAfter = (...words: string[]) => {
+    const file = join(root, "examples/three-replicas.yaml");
+    expect(bundled(["plan", file, "--new", ...words], { XDG_CACHE_HOME: caches }).status).toBe(2);
+    return readdirSync(kept).reduce((total, name) => total + statSync(join(kept, name)).size, 0);
+  };
+  expect(sizeAfter()).toBeLessThan(sizeAfter("--html", "plan.html"));
 });
 
 test("compiled code is kept for the user alone, is used again, and is made anew when it is not whole", () => {

@@ -2,7 +2,7 @@ import { readFile } from "node:fs/promises";
 import * as z from "zod";
 import { changeDigest } from "../../plan/digest.ts";
 import type { Reviewed } from "../../plan/reviewed.ts";
-import { formatVersion } from "../../report/json/plan-document.ts";
+import { formatVersion } from "../../report/json/format-version.ts";
 import { RunError } from "../../workflow/run-error.ts";
 
 const isDigest = /^sha256:[0-9a-f]{64}$/;

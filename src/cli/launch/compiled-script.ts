@@ -1,44 +1,80 @@
-import { isAscii } from "node:buffer";
 import { createHash } from "node:crypto";
 import { mkdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { basename, dirname, join } from "node:path";
-import { cachedDataVersionTag } from "node:v8";
+import { cachedDataVersionTag, deserialize, serialize } from "node:v8";
 import { Script } from "node:vm";
 
 const digestBytes = 32;
-const wrapperStart = Buffer.from("(function (exports, require, module, __filename, __dirname) {");
-const wrapperEnd = Buffer.from("\n})");
+/** Begins each chunk of a bundle. The chunk's name follows, and on the next line its function. */
+export const chunkMark = "\n//# chunk ";
+
+type Chunk = (module: { exports: unknown }, require: (name: string) => unknown, directory: string) => void;
 
 /**
- * Runs a CommonJS file of only built-in dependencies and answers what it exports. Its functions are kept compiled, as many
- * as this process has called when it ends, unless it ends with `quorate`'s exit code for a failure: then most were not.
- * Node.js's own cache is filled before anything is called, and so lacks nearly all of them.
+ * Runs the main chunk of a bundle and returns its exports. Other chunks are compiled when they are first required. All functions that
+ * the process has called are kept compiled when it ends, unless it ends with `quorate`'s exit code for a failure: then most were not
+ * called. Node.js's own cache is filled before anything is called, and so lacks nearly all of them.
  *
  * `folder` is where they are kept, nothing keeps none; `use` is a word for what the process is going to do, since other
  * functions are called for something else.
  */
 export function runCompiled(file: string, folder: string | undefined, use: string): unknown {
-  const source = Buffer.concat([wrapperStart, readFileSync(file), wrapperEnd]);
-  const tag = cachedDataVersionTag();
-  const digest = sha256(source);
-  // Releases of Node.js with the same V8 have the same tag, and crash on each other's compiled code.
-  const runtime = `${process.version}-${process.arch}-${tag.toString(16)}`;
-  const kept = folder && join(folder, `${basename(file)}-${use}-${digest.toString("hex", 0, 8)}-${runtime}`);
-  const cachedData = kept ? read(kept, digest) : undefined;
-  // Text in Latin-1 needs no decoding, and V8 takes it without a copy.
-  const script = new Script(source.toString(isAscii(source) ? "latin1" : "utf8"), {
-    filename: file,
-    ...(cachedData === undefined ? {} : { cachedData }),
-  });
-  if (kept && (cachedData === undefined || script.cachedDataRejected))
-    process.once("exit", (code) => {
-      // What was compiled under other flags of V8 would be refused at the next start.
-      if (code !== 1 && cachedDataVersionTag() === tag) keep(kept, digest, script.createCachedData());
+  const bundle = readFileSync(file);
+  const sources = chunksOf(bundle);
+  const cache = folder ? openCache(join(folder, `${basename(file)}-${use}`), bundle) : undefined;
+  const builtIn = createRequire(file);
+  const modules = new Map<string, { exports: unknown }>();
+  const load = (name: string): unknown => {
+    const source = sources.get(name);
+    if (source === undefined) return builtIn(name);
+    const known = modules.get(name);
+    if (known !== undefined) return known.exports;
+    const module = { exports: {} };
+    modules.set(name, module);
+    const cachedData = cache?.get(name);
+    // A bundle is ASCII. As Latin-1 it needs no decoding.
+    const script = new Script(source.toString("latin1"), {
+      filename: `${file}#${name}`,
+      ...(cachedData && { cachedData }),
     });
-  const module = { exports: {} };
-  script.runInThisContext()(module.exports, createRequire(file), module, file, dirname(file));
-  return module.exports;
+    if (cachedData === undefined || script.cachedDataRejected) cache?.add(name, script);
+    (script.runInThisContext() as Chunk)(module, load, dirname(file));
+    return module.exports;
+  };
+  return load("./main.js");
+}
+
+function chunksOf(bundle: Buffer): Map<string, Buffer> {
+  const chunks = new Map<string, Buffer>();
+  for (let start = bundle.indexOf(chunkMark); start >= 0; ) {
+    const code = bundle.indexOf("\n", start + 1);
+    const next = bundle.indexOf(chunkMark, code);
+    chunks.set(
+      bundle.toString("latin1", start + chunkMark.length, code),
+      bundle.subarray(code + 1, next < 0 ? undefined : next),
+    );
+    start = next;
+  }
+  return chunks;
+}
+
+/** Reads the compiled chunks of this bundle and this Node.js. Those that are added are saved when the process ends. */
+function openCache(prefix: string, bundle: Buffer) {
+  const tag = cachedDataVersionTag();
+  const digest = sha256(bundle);
+  // Releases of Node.js with the same V8 have the same tag, and crash on each other's compiled code.
+  const path = `${prefix}-${digest.toString("hex", 0, 8)}-${process.version}-${process.arch}-${tag.toString(16)}`;
+  const data = read(path, digest);
+  const kept: Map<string, Buffer> = data ? deserialize(data) : new Map();
+  const added = new Map<string, Script>();
+  process.once("exit", (code) => {
+    // What was compiled under other flags of V8 would be refused at the next start.
+    if (added.size === 0 || code === 1 || cachedDataVersionTag() !== tag) return;
+    for (const [name, script] of added) kept.set(name, script.createCachedData());
+    keep(path, digest, serialize(kept));
+  });
+  return { get: (name: string) => kept.get(name), add: (name: string, script: Script) => added.set(name, script) };
 }
 
 /** What was kept of this source; undefined where that is nothing, or not whole. */

@@ -2,8 +2,6 @@ import type { ExitCode } from "../exit.ts";
 import { collectGarbageEarly } from "../launch/gc-flags.ts";
 import { noFiles } from "../no-files.ts";
 import type { Screen } from "../screen.ts";
-import { planFromGit } from "./compare-git.ts";
-import { paged } from "./pager.ts";
 import { type ClusterPlans, planFromFile } from "./plan-clusters.ts";
 import { planNew } from "./plan-new.ts";
 import { type Format, printPlans } from "./print-plans.ts";
@@ -28,7 +26,10 @@ export interface PlanOptions {
 export async function plan(paths: readonly string[], options: PlanOptions, screen: Screen): Promise<ExitCode> {
   const plans = await plansOf(paths, options, screen);
   collectGarbageEarly(plans.files.length);
-  const pages = options.details && options.format === "text" && screen.interactive ? paged(screen) : undefined;
+  const pages =
+    options.details && options.format === "text" && screen.interactive
+      ? (await import("./pager.ts")).paged(screen)
+      : undefined;
   const page =
     options.html === undefined ? undefined : new (await import("./plan-page.ts")).PlanPage(plans, options.html);
   const { exitCode, nothing } = await printPlans(page ?? plans, options, pages ?? screen);
@@ -43,10 +44,10 @@ async function plansOf(
   { new: isNew = false, from, fromGit, verify = false }: PlanOptions,
   screen: Screen,
 ): Promise<ClusterPlans> {
-  // Without Terraform, planning need not load what runs it.
+  // A plan loads what runs Terraform or Git only if it needs them.
   if (verify) return (await import("./verify-plans.ts")).verifyPlans(paths, screen);
   if (isNew) return planNew(paths);
-  if (fromGit !== undefined) return planFromGit(paths, fromGit);
+  if (fromGit !== undefined) return (await import("./compare-git.ts")).planFromGit(paths, fromGit);
   if (from !== undefined) return planFromFile(paths, from);
   return (await import("./plan-from-state.ts")).planFromState(paths);
 }

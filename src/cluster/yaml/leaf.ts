@@ -63,7 +63,7 @@ function remedyFor(schema: z.ZodType, expected: string, value: unknown, source: 
 }
 
 function firstIssue(schema: z.ZodType, value: unknown): z.core.$ZodIssue | undefined {
-  return schema.safeParse(value).error?.issues[0];
+  return schema.safeParse(value, { jitless: true }).error?.issues[0];
 }
 
 /** The fields of file/fields.ts put a whole problem into their own issues. */

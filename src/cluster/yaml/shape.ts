@@ -99,7 +99,8 @@ function readField(reader: Reader, schema: z.ZodType, pair: Pair | undefined, pa
     const offset = startOf(pair.value) ?? startOf(pair.key) ?? parent.offset;
     return read(reader, schema, { path: parent.path, node: pair.value ?? null, offset });
   }
-  if (schema.safeParse(undefined).success) return read(reader, schema, { ...parent, node: undefined });
+  if (schema.safeParse(undefined, { jitless: true }).success)
+    return read(reader, schema, { ...parent, node: undefined });
   return report(reader, parent, missingKey(`Add ${parent.path} to the file`));
 }
 

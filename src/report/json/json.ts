@@ -9,7 +9,8 @@ import { riskKinds } from "../risk/kind.ts";
 import { capacityChange } from "../workers/capacity.ts";
 import { replacedPools } from "../workers/differences.ts";
 import { toDiagnosticDocument } from "./diagnostic-document.ts";
-import { formatVersion, type PlanDocument, type PlanDocuments } from "./plan-document.ts";
+import { formatVersion } from "./format-version.ts";
+import type { PlanDocument, PlanDocuments } from "./plan-document.ts";
 
 /** A plan in the public form that `schema/plan.schema.json` describes. Key order depends on nothing but the plan. */
 export function toPlanDocument(plan: Plan): PlanDocument {

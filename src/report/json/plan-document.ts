@@ -3,9 +3,6 @@ import { checks } from "../../plan/gate.ts";
 import { type StepKind, stepKinds } from "../../plan/step.ts";
 import { diagnosticDocument } from "./diagnostic-document.ts";
 
-/** Of the form that this version writes. */
-export const formatVersion = "2.1";
-
 const format = z
   .string()
   .regex(/^2\.\d+$/)
