@@ -39,9 +39,15 @@ test(
 test(
   "C6: NOSPACE from current data stays",
   async () => {
-    expect(await as("prod-b", { write: keys(String) })).toMatchObject({ refused: true });
-    for (const name of names) expect(await as(name, { rounds: ["1", "2"] })).toMatchObject({ round: 2, error: null });
-    expect((await as(await etcd.leader(), { disarm: true })).alarms).toBeGreaterThan(0);
+    let last = { alarms: 0, bytes: 0 };
+    // The first defragmentation still frees the pages that were in flight.
+    for (let fill = 0; fill < 5 && last.alarms === 0; fill++) {
+      expect(await as("prod-b", { write: keys((index) => `${fill}/${index}`) })).toMatchObject({ refused: true });
+      for (const name of names) expect(await as(name, { rounds: ["1", "2"] })).toMatchObject({ round: 2, error: null });
+      last = await as(await etcd.leader(), { disarm: true });
+    }
+    expect(last.alarms).toBeGreaterThan(0);
+    expect(last.bytes).toBeGreaterThan(0.9 * quotaBytes);
   },
   testMs,
 );
