@@ -9,6 +9,9 @@ import { findGo, requiredGoVersion } from "../go/go-toolchain.ts";
 /** The versions that modules beside this file are. etcd's is the one that new clusters run. */
 export const KUBERNETES_VERSION = "1.36.3";
 export const ETCD_VERSION = etcdVersion;
+/** The versions that the lab can upgrade to. */
+export const NEXT_KUBERNETES_VERSION = "1.37.3";
+export const NEXT_ETCD_VERSION = "3.7.5";
 
 interface Module {
   readonly what: string;
@@ -35,6 +38,20 @@ const kubernetes = (...programs: readonly string[]): Module => ({
   packages: programs.map((program) => `k8s.io/kubernetes/cmd/${program}`),
   flags: ["-trimpath", "-ldflags", `-s -w ${versionFlags(KUBERNETES_VERSION)}`],
 });
+
+const nextKubernetes: Module = {
+  what: `Kubernetes ${NEXT_KUBERNETES_VERSION}`,
+  directory: join(import.meta.dirname, "next-kubernetes"),
+  packages: ["tool"],
+  flags: ["-trimpath", "-ldflags", `-s -w ${versionFlags(NEXT_KUBERNETES_VERSION)}`],
+};
+
+const nextEtcd: Module = {
+  ...etcd,
+  what: `etcd ${NEXT_ETCD_VERSION}`,
+  directory: join(import.meta.dirname, "next-etcd"),
+  packages: ["tool"],
+};
 
 const coreDns: Module = {
   what: "CoreDNS",
@@ -119,6 +136,16 @@ export async function ensureKubernetes({ log }: Options): Promise<string> {
 /** The folder with kubelet and kube-proxy, built in the same way. Throws BuildError. */
 export async function ensureNodePrograms({ log }: Options): Promise<string> {
   return ensurePrograms("kubelet", [kubernetes("kubelet", "kube-proxy")], log);
+}
+
+/** Returns the folder with all programs of the next Kubernetes, built in the same way. Throws BuildError. */
+export async function ensureNextKubernetes({ log }: Options): Promise<string> {
+  return ensurePrograms("next-kubernetes", [nextKubernetes], log);
+}
+
+/** Returns the folder with the next etcd and its etcdutl, built in the same way. Throws BuildError. */
+export async function ensureNextEtcd({ log }: Options): Promise<string> {
+  return ensurePrograms("next-etcd", [nextEtcd], log);
 }
 
 /** The folder with helm, of the version that replicas download, built in the same way. Throws BuildError. */
