@@ -7,7 +7,7 @@ branding:
 inputs:
   command:
     description: >-
-      What to do: `plan`, `apply`, `replace`, `restore`, `recover`, `drift`, `drill` or `validate`. If empty, the event decides: the action plans a pull
+      What to do: `plan`, `apply`, `replace`, `restore`, `recover`, `drift`, `drill`, `upgrade` or `validate`. If empty, the event decides: the action plans a pull
       request, applies a push to the default branch, checks drift on a schedule, and obeys labels and `/quorate` comments.
     required: false
     default: ""
@@ -72,7 +72,7 @@ inputs:
     default: ""
   cluster:
     description: >-
-      The name of a cluster. With `apply`, `drift` and `drill`, the action works only on this cluster, for example in a job of a
+      The name of a cluster. With `apply`, `drift`, `drill` and `upgrade`, the action works only on this cluster, for example in a job of a
       matrix. `replace`, `restore` and `recover` need it.
     required: false
     default: ""
@@ -107,6 +107,10 @@ inputs:
     description: How long to wait for one gate, in seconds.
     required: false
     default: "900"
+  soak-days:
+    description: With `upgrade`, for how many days a file with `emulatedVersion` must be unchanged before its commit is proposed.
+    required: false
+    default: "7"
   terraform-version:
     description: >-
       The Terraform release to use. The action installs it if the runner does not have it. If empty,

@@ -1,9 +1,11 @@
 /**
  * Prints, as JSON, where the parts of `quorate local start --driver namespaces` are: the folder `lab` and the programs of
- * Kubernetes and etcd. With the argument `machines`, for that driver, also the image. Installs and builds first what is missing.
+ * Kubernetes and etcd. With the argument `machines`, for that driver, also the image; with `upgrades`, also the next releases.
+ * Installs and builds first what is missing.
  */
 import { join } from "node:path";
 import { ensureKubernetes } from "./kubernetes/programs.ts";
+import { ensureKubernetesWith, ensureNextReleases } from "./kubernetes/releases.ts";
 import { ensurePackages } from "./lab/packages.ts";
 import { ensureMachineImage } from "./machine-image/machine-image.ts";
 
@@ -14,8 +16,10 @@ const log = (line: string): void => {
 try {
   await ensurePackages(log);
   const lab = join(import.meta.dirname, "..", "lab");
-  const image = process.argv.includes("machines") ? { image: await ensureMachineImage({ log }) } : {};
-  process.stdout.write(`${JSON.stringify({ lab, kubernetes: await ensureKubernetes({ log }), ...image })}\n`);
+  const releases = process.argv.includes("upgrades") ? await ensureNextReleases({ log }) : undefined;
+  const image = process.argv.includes("machines") ? { image: await ensureMachineImage({ log }, [], releases) } : {};
+  const kubernetes = await (releases ? ensureKubernetesWith(releases, { log }) : ensureKubernetes({ log }));
+  process.stdout.write(`${JSON.stringify({ lab, kubernetes, ...image })}\n`);
 } catch (error) {
   log(error instanceof Error ? error.message : String(error));
   process.exitCode = 1;

@@ -49,9 +49,19 @@ mount --bind -o ro "$lab" opt/quorate-lab/lab
 mount --bind -o ro "$kubernetes" opt/quorate-lab/kubernetes
 make_devices "$@"
 
-for program in "$kubernetes"/*; do
-  ln -sfn "/opt/quorate-lab/kubernetes/${program##*/}" "usr/bin/${program##*/}"
-done
+if [ ! -e "$disk/booted" ]; then
+  for program in "$kubernetes"/*; do
+    if [ -f "$program" ]; then ln -sfn "/opt/quorate-lab/kubernetes/${program##*/}" "usr/bin/${program##*/}"; fi
+  done
+  # Other releases count as downloaded. Their folders are links, which the agent does not delete.
+  mkdir -p usr/local/lib/quorate/{kubernetes,lab}
+  for release in "$kubernetes"/releases/1.*; do
+    staged=usr/local/lib/quorate/lab/${release##*/}
+    mkdir -p "$staged"
+    ln -sf "/opt/quorate-lab/kubernetes/releases/${release##*/}"/{kubeadm,kubectl} /opt/quorate-lab/lab/kubelet/kubelet "$staged"
+    ln -sfn "/$staged" "usr/local/lib/quorate/kubernetes/${release##*/}"
+  done
+fi
 ln -sfn /opt/quorate-lab/lab/instance/systemctl usr/bin/systemctl
 ln -sfn /opt/quorate-lab/lab/kubelet/kubelet usr/bin/kubelet
 # Modules and swap are the machine's, not the instance's.

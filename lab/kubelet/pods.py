@@ -12,6 +12,7 @@ from typing import Any
 import yaml
 
 MANIFESTS = "/etc/kubernetes/manifests"
+RELEASES = "/opt/quorate-lab/kubernetes/releases"
 INIT = "/run/quorate-lab-init.sock"
 LONGEST_BACKOFF_SECONDS = 10
 
@@ -59,6 +60,9 @@ class StaticPod:
         self._next_start = time.monotonic() + min(LONGEST_BACKOFF_SECONDS, 0.5 * 2**self.restarts)
         variables = {entry["name"]: entry.get("value", "") for entry in self.container.get("env") or []}
         words = [*(self.container.get("command") or []), *(self.container.get("args") or [])]
+        if os.path.isdir(RELEASES):
+            # The image's tag chooses the program. One of an unknown release fails to start.
+            words = ["env", f"{RELEASES}/{self.container['image'].rpartition(':v')[2]}/{words[0]}", *words[1:]]
         log = f"/var/log/pods/{self.name}.log"
         ask_init(do="run", name=self.service, words=words, variables=variables, output=log)
         print(f"started {self.service}", flush=True)

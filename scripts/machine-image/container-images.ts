@@ -4,6 +4,7 @@ import { mkdir, readFile, rm, writeFile } from "node:fs/promises";
 import { basename, join } from "node:path";
 import { addOnImages } from "../../src/addons/addons.ts";
 import { ETCD_VERSION, KUBERNETES_VERSION } from "../kubernetes/programs.ts";
+import type { Releases } from "../kubernetes/releases.ts";
 import { run } from "./run.ts";
 
 /** What an image consists of that a program of ours is in the place of. */
@@ -54,10 +55,13 @@ export const debianImage = "quorate.test/debian:12";
  * Makes the images that kubeadm, containerd and the add-ons ask for, of programs in these folders, and lets the containerd of an image
  * of Debian take them in.
  */
-export async function makeContainerImages(image: string, folders: readonly string[]): Promise<void> {
-  const asked = ["config", "images", "list", "--kubernetes-version", KUBERNETES_VERSION];
-  const kubeadm = join(image, "root/usr/bin/kubeadm");
-  const names = (await run([kubeadm, ...asked])).trim().split("\n");
+export async function makeContainerImages(
+  image: string,
+  folders: readonly string[],
+  releases: Releases = {},
+): Promise<void> {
+  const names = await imagesOf(KUBERNETES_VERSION, join(image, "root/usr/bin"));
+  for (const [version, folder] of Object.entries(releases)) names.push(...(await imagesOf(version, folder)));
   const own = join(image, "root/usr/bin");
   const sandbox = /sandbox_image = "(.+)"/.exec(await run([join(own, "containerd"), "config", "default"]))?.[1];
   const others = [sandbox ?? "", `gcr.io/etcd-development/etcd:v${ETCD_VERSION}`, debianImage];
@@ -78,13 +82,22 @@ export async function makeContainerImages(image: string, folders: readonly strin
   const same = ["--mtime=@0", "--owner=0", "--group=0", "--numeric-owner", "--sort=name"];
   await layer("debian.tar", "-C", join(image, "root"), ".");
   const manifest = [];
-  for (const [name, repoTags] of Map.groupBy(tags, shortName)) {
-    const content = contents[name];
+  // An image whose tag is one of the releases is made of that release's programs.
+  const releaseOf = (tag: string) => releases[tag.replace(/.*:v/, "")];
+  for (const [name, repoTags] of Map.groupBy(tags, (tag) =>
+    releaseOf(tag) ? basename(tag).replace(":", "-") : shortName(tag),
+  )) {
+    const [first = ""] = repoTags;
+    const content = contents[shortName(first)];
     if (content === undefined) throw new Error(`nobody knows what is in the image ${name}`);
     const { programs, folder = ".", entrypoint = [], withDebian = false } = content;
     const layers = withDebian ? ["debian.tar"] : [];
     if (programs.length > 0) {
-      const files = programs.flatMap((program) => ["-C", folderWith(program, [...folders, own]), program]);
+      const files = programs.flatMap((program) => [
+        "-C",
+        folderWith(program, [releaseOf(first) ?? [], folders, own].flat()),
+        program,
+      ]);
       await layer(
         `${name}.tar`,
         `--transform=s,^,${folder}/,`,
@@ -108,6 +121,12 @@ export async function makeContainerImages(image: string, folders: readonly strin
   await writeFile(join(draft, "aliases"), aliases.join(""));
   await run([join(import.meta.dirname, "import-images.sh"), draft, join(image, "containerd"), own]);
   await rm(draft, { recursive: true });
+}
+
+async function imagesOf(version: string, folder: string): Promise<string[]> {
+  if (version.startsWith("3.")) return [`gcr.io/etcd-development/etcd:v${version}`];
+  const listed = await run([join(folder, "kubeadm"), "config", "images", "list", "--kubernetes-version", version]);
+  return listed.trim().split("\n");
 }
 
 /** The images of add-ons that are made of the programs in these folders. */

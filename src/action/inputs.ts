@@ -35,6 +35,8 @@ export interface Inputs {
   readonly lockTimeout: number;
   /** Seconds. */
   readonly gateTimeout: number;
+  /** For how long a file with emulatedVersion must be unchanged before its commit is proposed. */
+  readonly soakDays: number;
   /** The release of Terraform that is wanted; undefined: whichever is there. */
   readonly terraform: Release | undefined;
 }
@@ -59,8 +61,9 @@ export function readInputs(): Inputs {
     source: getInput("source"),
     dryRun: flag("dry-run"),
     environment: getInput("environment"),
-    lockTimeout: seconds("lock-timeout"),
-    gateTimeout: seconds("gate-timeout"),
+    lockTimeout: whole("lock-timeout", "seconds"),
+    gateTimeout: whole("gate-timeout", "seconds"),
+    soakDays: whole("soak-days", "days"),
     terraform: wantedRelease(getInput("terraform-version"), getMultilineInput("terraform-sha256")),
   };
 }
@@ -109,11 +112,11 @@ function flag(name: string): boolean {
   }
 }
 
-function seconds(name: string): number {
+function whole(name: string, unit: string): number {
   const text = getInput(name, { required: true });
   if (/^\d{1,6}$/.test(text)) return Number(text);
   throw new InputError(
     `Invalid value ${JSON.stringify(text)} for the input ${name}`,
-    "Set it to a whole number of seconds",
+    `Set it to a whole number of ${unit}`,
   );
 }

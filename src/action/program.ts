@@ -16,6 +16,7 @@ import { planGroup } from "./intents/plan-group.ts";
 import { planPull } from "./intents/plan-pull.ts";
 import { replace } from "./intents/replace.ts";
 import { restore } from "./intents/restore.ts";
+import { upgrade } from "./intents/upgrade.ts";
 import { validate } from "./intents/validate.ts";
 import type { Ending, Run } from "./run.ts";
 
@@ -67,6 +68,8 @@ async function follow(run: Run, intent: Intent): Promise<Ending> {
       return drift(run);
     case "drill":
       return drill(run);
+    case "upgrade":
+      return upgrade(run);
     case "validate":
       return validate(run);
     case "help":

@@ -11,6 +11,7 @@ import { withdrawAccess } from "./settings/secret-access.ts";
 import { growDisks, tidy, updateSettings } from "./settings/update-settings.ts";
 import { healthyServers, type Proposal, type Situation, unannounced } from "./situation.ts";
 import { removeUnreachable } from "./unreachable-zones.ts";
+import { updateKubelets } from "./upgrade/kubelets.ts";
 import { changeServers } from "./voters/change-servers.ts";
 import { revive } from "./voters/lost-quorum.ts";
 import { addSafely, changeVoters } from "./voters/membership.ts";
@@ -46,11 +47,13 @@ function nextOf(situation: Situation): Proposal | Refusal | undefined {
     // Legacy agents are replaced by the restarts of `changeInstances`.
     (hasLegacyAgents(situation) ? growDisks(situation) : changeSettings(situation)) ??
     inSome(situation, addUnannounced) ??
+    updateKubelets(situation, "rollbacks") ??
     moveEndpoint(situation) ??
     withdrawAccess(situation, endpoint.admit?.(situation)) ??
     inSome(situation, changeInstances) ??
     endpoint.dismantle?.(situation) ??
     tidy(situation) ??
+    updateKubelets(situation, "all") ??
     changePools(situation) ??
     finishRestore(situation)
   );

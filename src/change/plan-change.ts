@@ -37,10 +37,11 @@ import { keptOutdated } from "./settings/kept-outdated.ts";
 import { keptAccess } from "./settings/secret-access.ts";
 import { find, healthyMembers, type Proposal } from "./situation.ts";
 import { unreachableRefusals, withUnreachable } from "./unreachable-zones.ts";
+import { versionRefusals } from "./upgrade/refusals.ts";
+import { changesMinor, versionsByNow } from "./upgrade/versions-by-now.ts";
 import { defragment } from "./upkeep/defragment.ts";
 import { optionsByNow } from "./voters/api-options.ts";
 import { etcdServers } from "./voters/etcd-servers.ts";
-import { oldestEtcd } from "./voters/etcd-version.ts";
 import { startingFirst } from "./voters/lost-quorum.ts";
 import { refusalToReplace, replaceReplica } from "./voters/replace-replica.ts";
 
@@ -77,7 +78,11 @@ export function planChange(
     return finish(cluster, [...first, ...seen], steps.at(-1)?.after ?? observed, letsInAgain(drift));
   }
   if (observed !== null) {
-    const errors = [...unreachableRefusals(observed, desired), ...preflight(observed, desired)];
+    const errors = [
+      ...unreachableRefusals(observed, desired),
+      ...preflight(observed, desired),
+      ...versionRefusals(observed, desired, request),
+    ];
     if (errors.length > 0) return refusedPlan(cluster, observed, errors);
   }
   const begun = restoresCluster(request)
@@ -92,8 +97,9 @@ export function planChange(
   let known = seeding.length > 0 ? health && {} : health;
   const proposals: Seen[] = [...first, ...opening, ...seeding.map((step) => ({ ...step, health: known }))];
   let current = seeding.at(-1)?.after ?? start;
-  while (current === null || !sameTopology(current, inherit(current, desired, known))) {
-    const target = current === null ? scalingWhatExists(desired, null) : inherit(current, desired, known);
+  while (current === null || !sameTopology(current, inherit(current, desired, known, request.etcdVersion))) {
+    const target =
+      current === null ? scalingWhatExists(desired, null) : inherit(current, desired, known, request.etcdVersion);
     const next = nextStep({ current, target, health: known, acceptOutage: request.acceptOutage ?? false });
     if (isRefusal(next)) {
       const { refused } =
@@ -172,8 +178,7 @@ export function refusedPlan(
  * What the desired topology takes over from replicas that exist: how they were created, etcd's version, and the right of those that
  * may still be joining. A new replica gets the version of the others, even if the default is newer.
  */
-function inherit(current: Topology, desired: Topology, health: Health): Topology {
-  const running = oldestEtcd(current);
+function inherit(current: Topology, desired: Topology, health: Health, etcdVersion: string | undefined): Topology {
   const servers = etcdServers(current, desired, health);
   const pools = desired.pools && keptPools(current, desired.pools);
   const kept = {
@@ -185,21 +190,21 @@ function inherit(current: Topology, desired: Topology, health: Health): Topology
   };
   // What lets nodes join stays as long as there are any.
   const keepsAdmission = current.pools !== undefined && desired.pools === undefined;
+  const keepsAddOns = keepsAdmission || changesMinor(current, desired);
   const inherited = changedAll(withUnreachable(kept, current), (instance, fleet) => {
     const there = find(current, fleet, instance.name);
-    const addOns = keepsAdmission && fleet.serves ? fleet.of(current)[0]?.addOns : instance.addOns;
+    const addOns = keepsAddOns && fleet.serves ? fleet.of(current)[0]?.addOns : instance.addOns;
     // An interrupted creation may have made the first instance of one fleet only.
     const isFirst = current.secretAccess === "write" && fleet.of(current).length === 0;
     // What an interrupted creation has announced to a replica means nothing as long as there is no etcd.
     const known = voting(current).of(current).length > 0 ? there : undefined;
-    const etcdVersion = there?.etcdVersion ?? running ?? instance.etcdVersion;
-    const { addOns: _, ...bare } = withOptions(instance, optionsByNow({ current, health }, fleet, instance));
+    const versioned = versionsByNow(current, health, fleet, instance, etcdVersion);
+    const { addOns: _, ...bare } = withOptions(versioned, optionsByNow({ current, health }, fleet, instance));
     return {
       ...bare,
       ...(addOns === undefined ? {} : { addOns }),
       ...(there?.defragmentation && { defragmentation: there.defragmentation }),
       role: there?.role ?? (isFirst ? instance.role : "join"),
-      ...(fleet.votes && etcdVersion !== undefined ? { etcdVersion } : {}),
       ...(instance.etcdServers && { etcdServers: servers ?? known?.etcdServers ?? instance.etcdServers }),
     };
   });

@@ -209,6 +209,7 @@ function chosen(pool: Pool) {
     autoRepair,
     serviceAccount,
     mirrors: pool.mirrors,
+    kubernetesVersion: pool.kubernetesVersion,
     isFixed: !maxNodes,
   };
 }

@@ -18,7 +18,7 @@ export function preflight(observed: Topology, desired: Topology): Diagnostic[] {
       return after === undefined ? [] : [{ before, after, only }];
     }),
   );
-  const changes = [...changedVersions(pairs), ...shrunkDisks(pairs), ...pairs.flatMap(irreplaceable)];
+  const changes = [...shrunkDisks(pairs), ...pairs.flatMap(irreplaceable)];
   const begun = isBegun(observed);
   return [...changedSettings(observed, desired.settings, begun), ...changes];
 }
@@ -81,17 +81,6 @@ function changesOf<Value>(pairs: readonly Pair[], read: (instance: Instance) => 
     if (was !== is) changes.set(key, { was, is, names: [...(changes.get(key)?.names ?? []), before.name] });
   }
   return [...changes.values()];
-}
-
-function changedVersions(pairs: readonly Pair[]): Diagnostic[] {
-  return changesOf(pairs, ({ kubernetesVersion }) => kubernetesVersion).map(({ was, is, names }) => {
-    const running = `${names.join(", ")} ${names.length === 1 ? "runs" : "run"} ${was}`;
-    return refusal(
-      "Q051",
-      `Changing kubernetesVersion is not implemented yet (${running}, the file asks for ${is})`,
-      `Set kubernetesVersion back to ${was} until upgrades are implemented`,
-    ).refused;
-  });
 }
 
 function shrunkDisks(pairs: readonly Pair[]): Diagnostic[] {

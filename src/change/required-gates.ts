@@ -17,6 +17,7 @@ import {
   readyChecks,
   restarts,
 } from "./situation.ts";
+import { versionGates } from "./upgrade/gates.ts";
 
 /** What a step does to a cluster that is there before and after it, seen from one of its fleets. */
 interface Change {
@@ -90,7 +91,10 @@ export function gatesOf(
           .flatMap((name) => (rule[when]?.(change, name) ?? []).map((check) => ({ when, check, subject: name }))),
       ),
     );
-  const all = [...asked("before"), ...gates, ...asked("after")];
+  const versions = versionGates(subject, before, after, health);
+  const ofVersions = (when: Gate["when"]) => versions.filter((gate) => gate.when === when);
+  // Until the subject has begun to change, its old processes would pass the other gates.
+  const all = [...ofVersions("before"), ...asked("before"), ...ofVersions("after"), ...gates, ...asked("after")];
   return all.filter((gate, index) => all.findIndex((other) => isDeepStrictEqual(other, gate)) === index);
 }
 
@@ -107,7 +111,7 @@ function joining({ before, after, fleet }: Change): string[] {
 /** Who is stopped, while the others go on deciding. An outage that is accepted has nothing to wait for. */
 function stopping({ subject, before, after, health, fleet }: Change): string[] {
   const [was, becomes] = [find(before, fleet, subject), find(after, fleet, subject)];
-  const stops = was?.running === true && becomes !== undefined && (!becomes.running || restarts(was, becomes));
+  const stops = was?.running === true && becomes !== undefined && (!becomes.running || restarts(was, becomes, fleet));
   return stops && isSpareable({ current: before, health }, fleet, subject) ? [subject] : [];
 }
 

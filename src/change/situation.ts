@@ -8,6 +8,7 @@ import { hasLegacyAgent } from "../topology/agent.ts";
 import type { EndpointState } from "../topology/endpoint/endpoint.ts";
 import { enrolled, type Fleet, serving, voting } from "../topology/fleet.ts";
 import type { Instance, Topology } from "../topology/topology.ts";
+import { controlPlaneVersion } from "../topology/upgrade/versions.ts";
 import { isHealthy } from "./health.ts";
 
 /** Where a plan stands while it is being made: the topology so far, and the one to arrive at. */
@@ -54,13 +55,15 @@ export function restarting(situation: Situation, fleet: Fleet): Instance[] {
       (instance) =>
         enrolled(current, fleet).includes(instance.name) &&
         isStaying(situation, fleet, instance) &&
-        (!instance.running || restarts(instance, named(target, fleet, instance.name))),
+        (!instance.running || restarts(instance, named(target, fleet, instance.name), fleet)),
     );
 }
 
 /** Whether an instance has to be stopped to become what is wanted, or its API server. */
-export function restarts(instance: Instance, wanted: Instance): boolean {
+export function restarts(instance: Instance, wanted: Instance, { serves }: Pick<Fleet, "serves">): boolean {
   return (
+    (serves && controlPlaneVersion(instance) !== controlPlaneVersion(wanted)) ||
+    instance.etcdVersion !== wanted.etcdVersion ||
     instance.machineType !== wanted.machineType ||
     hasLegacyAgent(instance, wanted.startupScript) ||
     instance.apiServer !== wanted.apiServer ||

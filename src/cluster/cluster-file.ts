@@ -38,10 +38,17 @@ export const clusterFile = z
         region: named(regionName, { title: "Region", description: "Region of all replicas, such as europe-west1." }),
         kubernetesVersion: text(kubernetesVersionProblem, {
           title: "Kubernetes version",
-          description: "Full version x.y.z.",
+          description: "Full version x.y.z. Changing it upgrades the cluster, by at most one minor.",
           pattern: kubernetesPattern,
           examples: ["1.36.3"],
         }),
+        emulatedVersion: text(kubernetesVersionProblem, {
+          title: "Emulated version",
+          description:
+            "The full version before an upgrade to a new minor. While it is set, the upgrade can be reverted. Removing it commits the upgrade.",
+          pattern: kubernetesPattern,
+          examples: ["1.36.3"],
+        }).optional(),
         image: z.enum(images).default("debian-cloud/debian-12").meta({
           title: "Image",
           description:

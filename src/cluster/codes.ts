@@ -62,7 +62,7 @@ export const codes = {
   Q048: { severity: "warning", title: "Replicas not spread over zones" },
   Q049: { severity: "warning", title: "API open to the world" },
   Q050: { severity: "error", title: "Cannot change on an existing cluster" },
-  Q051: { severity: "error", title: "Change not implemented yet" },
+  Q051: { severity: "error", title: "Upgrade or rollback that is not possible" },
   Q052: { severity: "error", title: "Disk would shrink" },
   Q053: { severity: "error", title: "Not enough healthy voters for this change" },
   Q054: { severity: "error", title: "New member while a voter is not healthy" },
@@ -167,6 +167,13 @@ export const codes = {
   Q173: { severity: "warning", title: "Newer data may exist" },
   Q174: { severity: "warning", title: "Volumes or load balancers that the backup does not know" },
   Q175: { severity: "warning", title: "Keys are kept" },
+  Q180: { severity: "error", title: "Bad emulated version" },
+  Q181: { severity: "error", title: "Unsupported etcd version" },
+  Q182: { severity: "warning", title: "Kubernetes version without security fixes" },
+  Q183: { severity: "error", title: "Argument that the Kubernetes version has dropped" },
+  Q184: { severity: "warning", title: "Something may stand in the way of the upgrade" },
+  Q185: { severity: "error", title: "Cluster is not ready for the upgrade" },
+  Q186: { severity: "warning", title: "Instance that has not reached its version" },
 } as const satisfies Record<string, CodeEntry>;
 
 /** A code of the registry. */

@@ -17,6 +17,7 @@ import { metricsHaveNetwork, nodesHaveNetwork } from "./rules/pod-network.ts";
 import { poolRules } from "./rules/pools.ts";
 import { namesAreUnique, namesInSharedZones } from "./rules/replica-names.ts";
 import { inSection, type Rule } from "./rules/rule.ts";
+import { versionRules } from "./rules/versions.ts";
 import { zonesInRegion } from "./rules/zones.ts";
 import { readDocument } from "./yaml/document.ts";
 import { findForeign } from "./yaml/foreign-file.ts";
@@ -30,6 +31,7 @@ const rules: readonly Rule[] = [
   diskTypeFits,
   ...poolRules,
   ...limitRules,
+  ...versionRules,
   nodesHaveNetwork,
   metricsHaveNetwork,
   (file) => {

@@ -112,6 +112,8 @@ export class ClusterInstance extends Construct {
       [metadataKey.members]: printMembers(topology, apart ? enrolled(topology, serving(topology)) : undefined),
       [metadataKey.role]: sort.role(instance.role),
       [metadataKey.kubernetesVersion]: instance.kubernetesVersion,
+      ...(instance.emulatedVersion && { [metadataKey.emulatedVersion]: instance.emulatedVersion }),
+      ...(instance.kubeletVersion && { [metadataKey.kubeletVersion]: instance.kubeletVersion }),
       ...(instance.etcdVersion && { [metadataKey.etcdVersion]: instance.etcdVersion }),
       ...(instance.backup && { [metadataKey.backup]: literal(instance.backup) }),
       ...(instance.monitoring && { [metadataKey.monitoring]: literal(instance.monitoring) }),

@@ -3,7 +3,17 @@ import { type InstanceLabel, readInstanceLabel } from "./instance-label.ts";
 import type { Revision } from "./revision.ts";
 import { slashCommand } from "./slash-command.ts";
 
-export const commands = ["plan", "apply", "replace", "restore", "recover", "drift", "drill", "validate"] as const;
+export const commands = [
+  "plan",
+  "apply",
+  "replace",
+  "restore",
+  "recover",
+  "drift",
+  "drill",
+  "upgrade",
+  "validate",
+] as const;
 export type Command = (typeof commands)[number];
 
 /** What is to be done about an event. */
@@ -34,7 +44,7 @@ export type Intent =
   | { readonly kind: "plan-group"; readonly branch: string; readonly base: string; readonly head: string }
   /** Bring every cluster to what the default branch asks for. */
   | { readonly kind: "apply-branch" }
-  | { readonly kind: "plan-branch" | "replace" | "restore" | "recover" | "drift" | "drill" | "validate" }
+  | { readonly kind: "plan-branch" | "replace" | "restore" | "recover" | "drift" | "drill" | "upgrade" | "validate" }
   | {
       readonly kind: "help";
       readonly number: number;
@@ -63,6 +73,7 @@ export function intentOf(event: Event, command: Command | undefined): Intent {
     case "recover":
     case "drift":
     case "drill":
+    case "upgrade":
     case "validate":
       return { kind: command };
     case "plan":

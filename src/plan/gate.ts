@@ -40,6 +40,10 @@ export const checks = [
   "hashes-agree",
   /** The subject runs the agent of its metadata. If it is a pool's group, all its ready nodes do. */
   "agent-current",
+  /** The subject's control plane, kubelet and etcd run the versions in its metadata. After a change of etcd, its HashKV agrees. */
+  "versions-run",
+  /** The newest backup is not overdue. */
+  "backup-recent",
   /** The subject has finished the defragmentation that its metadata asks for. */
   "defragmented",
   /** No member of etcd is being defragmented. */

@@ -7,27 +7,29 @@ import type { ResourceChange } from "./resource-change.ts";
 
 /** What somebody asks or accepts beyond the topology that the cluster spec describes. */
 export type ChangeRequest =
-  | {
-      readonly kind: "none";
-      /** Restarting a voter of a cluster of one or two is an outage; without this it is refused (R12). */
-      readonly acceptOutage?: boolean;
-    }
-  | {
+  | ({ readonly kind: "none" } & Intentions)
+  | ({
       /** Remove this replica with its data, and create a new one under its name as the spec says (A5). */
       readonly kind: "replace";
       readonly replica: string;
       /** Also if the replica is the unfinished new one of a replacement: then that one is deleted. */
       readonly again?: boolean;
-      readonly acceptOutage?: boolean;
-    }
+    } & Intentions)
   | RestoreRequest
   | Defragmentation
   | Deletion;
 
-/** Give back the unused space of etcd's database on each member (C6). */
-export interface Defragmentation {
-  readonly kind: "defragment";
+/** What a cluster file says about changes, and no topology holds. */
+interface Intentions {
+  /** Restarting a voter of a cluster of one or two is an outage; without this it is refused (R12). */
   readonly acceptOutage?: boolean;
+  /** The version of etcd that the file names. Without one, members keep theirs. */
+  readonly etcdVersion?: string | undefined;
+}
+
+/** Give back the unused space of etcd's database on each member (C6). */
+export interface Defragmentation extends Intentions {
+  readonly kind: "defragment";
 }
 
 /** Start the cluster again from a backup or from a member's data (C4, C5). */
@@ -43,8 +45,7 @@ export type RestoreRequest = (
   readonly again?: boolean;
   /** Withdraw an interrupted restore that has deleted nothing yet. */
   readonly cancel?: boolean;
-  readonly acceptOutage?: boolean;
-};
+} & Intentions;
 
 export interface Recovery {
   readonly kind: "recover";

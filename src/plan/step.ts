@@ -76,6 +76,7 @@ export const stepKinds = {
   "accept-restore": { wholeCluster: true },
   "finish-restore": { wholeCluster: true },
   "update-agent": { updatesAgent: true },
+  "update-kubelet": {},
   defragment: { defragments: true },
 } satisfies Record<string, StepTraits>;
 

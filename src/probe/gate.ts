@@ -8,7 +8,6 @@ import { apiReady } from "./checks/api-ready.ts";
 import { balancersGone } from "./checks/balancers-gone.ts";
 import { certificateNames } from "./checks/certificate-names.ts";
 import { chartReady } from "./checks/chart-ready.ts";
-import { defragmented, noneDefragmenting } from "./checks/upkeep/defragmented.ts";
 import { drained } from "./checks/drained.ts";
 import { etcdHealthy } from "./checks/etcd-healthy.ts";
 import { etcdServers } from "./checks/etcd-servers.ts";
@@ -21,6 +20,8 @@ import { quorumWhileDown } from "./checks/quorum-while-down.ts";
 import { quorumWithout } from "./checks/quorum-without.ts";
 import { reached } from "./checks/reached.ts";
 import { hashesAgree, restored } from "./checks/restored.ts";
+import { defragmented, noneDefragmenting } from "./checks/upkeep/defragmented.ts";
+import { backupRecent, versionsRun } from "./upgrade/checks.ts";
 import type { Judge, View } from "./view.ts";
 
 const judges = {
@@ -44,6 +45,8 @@ const judges = {
   restored,
   "hashes-agree": hashesAgree,
   "agent-current": agentCurrent,
+  "versions-run": versionsRun,
+  "backup-recent": backupRecent,
   defragmented,
   "none-defragmenting": noneDefragmenting,
 } satisfies Record<Check, Judge>;

@@ -1,5 +1,6 @@
 import { quorum } from "../cluster/quorum.ts";
 import type { StatusReport } from "../topology/status-report.ts";
+import type { Topology } from "../topology/topology.ts";
 import type { Snapshot } from "./watch.ts";
 
 /** What a gate is judged on: the announced members, and what the replicas report. */
@@ -27,6 +28,8 @@ export interface View {
   readonly agents?: ReadonlyMap<string, string | undefined>;
   /** The round of defragmentation that is announced to each instance. */
   readonly defragmentations?: ReadonlyMap<string, number | undefined>;
+  /** What is announced, for checks of versions and backups. */
+  readonly topology?: Topology;
   readonly snapshot: Snapshot;
   /** How long the gate has been waited for, in milliseconds. */
   readonly waitedMs: number;

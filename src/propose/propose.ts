@@ -18,6 +18,7 @@ import { missingCharts } from "../probe/missing-charts.ts";
 import { missingGrants } from "../probe/missing-grants.ts";
 import { missingNodes } from "../probe/missing-nodes.ts";
 import { missingOptions } from "../probe/missing-options.ts";
+import { upgradeObstacles } from "../probe/upgrade/obstacles.ts";
 import type { Snapshot } from "../probe/watch.ts";
 import type { Made } from "../topology/made/made.ts";
 import type { Topology } from "../topology/topology.ts";
@@ -59,7 +60,9 @@ export function propose(proposal: Proposal): Plan {
   const defragments = request.kind === "defragment";
   const snapshot = reports && defragments ? withoutNoSpace(reports) : reports;
   const { acceptOutage } = spec.controlPlane;
-  const asked: ChangeRequest = deletesCluster(request) ? request : { acceptOutage, ...request };
+  const asked: ChangeRequest = deletesCluster(request)
+    ? request
+    : { acceptOutage, etcdVersion: spec.etcd.version, ...request };
   const health = observed && snapshot && healthOf(observed, snapshot);
   const clearance =
     made && deletesCluster(request) ? clearanceOf(request, made, observed, snapshot, proposal.keys) : undefined;
@@ -101,9 +104,14 @@ function fitting(
   const problems = livePreflight(change, observed, snapshot, toReplace(request));
   const already = change.diagnostics.filter(({ severity }) => severity === "error");
   if (problems.length > 0) return refusedPlan(change.cluster, observed, [...problems, ...already]);
-  const missing = [missingAddOns, missingBackups, missingCharts, missingNodes, missingOptions].flatMap((find) =>
-    find(change, observed, withoutLegacyAgents(change, observed, snapshot)),
-  );
+  const missing = [
+    missingAddOns,
+    missingBackups,
+    missingCharts,
+    missingNodes,
+    missingOptions,
+    upgradeObstacles,
+  ].flatMap((find) => find(change, observed, withoutLegacyAgents(change, observed, snapshot)));
   const repairs = needsRepair({ observed, health: healthOf(observed, snapshot), request });
   const held = withCurrentAgents(
     { ...change, diagnostics: [...change.diagnostics, ...missing] },

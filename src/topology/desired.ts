@@ -4,6 +4,7 @@ import { backupSettingsOf } from "../cluster/file/backup.ts";
 import { bootOf, fastestDisk } from "../cluster/file/boot.ts";
 import { chartsText } from "../cluster/file/charts/charts-text.ts";
 import { mirrorsText } from "../cluster/file/mirrors/mirrors.ts";
+import { minorOf, nodeVersion } from "../cluster/releases/releases.ts";
 import { endpointShape } from "./endpoint/endpoint.ts";
 import { etcdHosts } from "./etcd-servers.ts";
 import { byName } from "./fleet.ts";
@@ -12,7 +13,7 @@ import { sorted } from "./sorted.ts";
 import type { Disk, Instance, Topology } from "./topology.ts";
 import { desiredPools } from "./workloads/pools.ts";
 
-/** The etcd that new clusters run (docs/decisions/0030). Clusters that exist keep theirs. */
+/** The etcd that new clusters run (docs/decisions/0030), unless the file names one. Clusters that exist keep theirs. */
 export const etcdVersion = "3.6.16";
 
 const bootDiskGb = 20;
@@ -27,7 +28,11 @@ export function desiredTopology(spec: ClusterSpec, startupScript: string, addOns
   const instances = (specs: readonly ReplicaSpec[], more: (spec: ReplicaSpec) => Partial<Instance>) =>
     byName(specs.map((each, index) => ({ ...desiredInstance(spec, each, index === 0), startupScript, ...more(each) })));
   const backup = etcd.backup && { backup: JSON.stringify(backupSettingsOf(etcd.backup)) };
-  const member = ({ machineType }: ReplicaSpec) => ({ etcdVersion, etcdDisk: etcdDisk(spec, machineType), ...backup });
+  const member = ({ machineType }: ReplicaSpec) => ({
+    etcdVersion: etcd.version ?? etcdVersion,
+    etcdDisk: etcdDisk(spec, machineType),
+    ...backup,
+  });
   const server = addOns === undefined ? {} : { addOns };
   const { replicas } = spec.controlPlane;
   const apiServer = apiServerText(spec.controlPlane.apiServer);
@@ -35,6 +40,7 @@ export function desiredTopology(spec: ClusterSpec, startupScript: string, addOns
     settings: desiredSettings(spec),
     replicas: instances(replicas, (each) => ({
       ...server,
+      ...emulation(spec),
       ...(apiServer === undefined ? {} : { apiServer }),
       ...(spec.addons.charts.length === 0 ? {} : { charts: chartsText(spec.addons.charts) }),
       ...(nodes === undefined ? member(each) : { etcdServers: etcdHosts(nodes) }),
@@ -54,6 +60,12 @@ function monitoringText({ workers }: ClusterSpec): string {
   return JSON.stringify({ pools: Object.fromEntries(sizes) });
 }
 
+/** Returns the versions of a replica whose control plane is ahead of its kubelet. */
+function emulation({ kubernetesVersion, emulatedVersion }: ClusterSpec): Partial<Instance> {
+  if (emulatedVersion === undefined) return {};
+  return { kubernetesVersion, emulatedVersion: `1.${minorOf(emulatedVersion)}`, kubeletVersion: emulatedVersion };
+}
+
 function etcdDisk({ etcd }: ClusterSpec, machineType: string): Disk {
   return { type: etcd.disk.type ?? fastestDisk(machineType), sizeGb: etcd.disk.sizeGb };
 }
@@ -68,7 +80,7 @@ function desiredInstance(
     name,
     zone,
     role: first ? "init" : "join",
-    kubernetesVersion: spec.kubernetesVersion,
+    kubernetesVersion: nodeVersion(spec),
     machineType,
     ...bootOf(spec.image, machineType, bootDiskGb),
     ...(mirrors && { mirrors }),

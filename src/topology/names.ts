@@ -159,6 +159,10 @@ export const metadataKey = {
   members: "quorate-members",
   role: "quorate-role",
   kubernetesVersion: "quorate-kubernetes-version",
+  /** The minor that a replica's control plane emulates. */
+  emulatedVersion: "quorate-emulated-version",
+  /** On a replica whose kubelet differs from its control plane. */
+  kubeletVersion: "quorate-kubelet-version",
   etcdVersion: "quorate-etcd-version",
   /** Hosts of the etcd nodes, as JSON, on replicas whose etcd does not run beside them. */
   etcdServers: "quorate-etcd-servers",

@@ -99,6 +99,10 @@ function observeInstances(view: View, prefix: "replica" | "etcd"): readonly Inst
         zone: baseName(instance.text("zone")),
         role: metadata.text(metadataKey.role).endsWith("init") ? "init" : "join",
         kubernetesVersion: metadata.text(metadataKey.kubernetesVersion),
+        ...(metadata.has(metadataKey.emulatedVersion) && {
+          emulatedVersion: metadata.text(metadataKey.emulatedVersion),
+        }),
+        ...(metadata.has(metadataKey.kubeletVersion) && { kubeletVersion: metadata.text(metadataKey.kubeletVersion) }),
         machineType: baseName(instance.text("machine_type")),
         image: metadata.text(metadataKey.image),
         startupScript: metadata.text(metadataKey.startupScript),

@@ -143,6 +143,26 @@ export const statusReport = z.object({
   restored: z.boolean().optional(),
   /** Only from the seed of a restore: the members whose HashKV equals its own. */
   sameHash: names.nullish(),
+  /** The versions that its components have reached; null while one changes. Absent from reports of earlier versions. */
+  versions: z
+    .partialRecord(z.enum(["controlPlane", "kubelet", "etcd"]), reason.nullable())
+    .readonly()
+    .optional(),
+  /** Why a component has not reached the version in the metadata. */
+  upgradeWaitsFor: reason.nullish().catch(null),
+  bootDiskFreeMiB: z.int().min(0).nullish(),
+  /**
+   * Some of what could stand in the way of an upgrade: requested APIs, each after the release that removes it; webhook
+   * configurations that fail closed; PodDisruptionBudgets that allow no eviction. null while that is not known.
+   */
+  obstacles: z
+    .object({
+      apis: z.array(z.tuple([name, reason])).max(5),
+      webhooks: z.array(reason).max(5),
+      budgets: z.array(podName).max(5),
+    })
+    .nullish()
+    .catch(null),
   /** Grows with every report. */
   sequence: z.number(),
 });

@@ -15,7 +15,12 @@ export interface Instance {
   readonly zone: string;
   /** Only an instance created as `init` may begin a new cluster; every later one is created as `join`. */
   readonly role: "init" | "join";
+  /** Of its control plane, or of its kubelet if it runs only etcd. */
   readonly kubernetesVersion: string;
+  /** The minor that its control plane emulates, such as `1.36`. Absent: none. */
+  readonly emulatedVersion?: string;
+  /** Of its kubelet and kubeadm, during an upgrade. Absent: `kubernetesVersion`. */
+  readonly kubeletVersion?: string;
   readonly machineType: string;
   /** Image family as `project/family`. */
   readonly image: string;

@@ -32,6 +32,9 @@ const defragmentAgain =
 
 /** Where there is more to say than to look at the replica. */
 const remedies: Partial<Record<Gate["check"], string>> = {
+  "versions-run":
+    "The instance keeps trying, and no other one was changed meanwhile. Remove the cause and apply again, or revert the change of version and apply that",
+  "backup-recent": "`quorate doctor` checks the bucket. Then run the same command again",
   defragmented: defragmentAgain,
   "balancers-gone":
     "`kubectl describe service` shows the cause. Then run the same command again, or add --keep-balancers to delete the cluster anyway",
@@ -89,7 +92,7 @@ async function waitGate(gate: Gate, wait: GateWait, seen: Snapshot | undefined):
       charts: chartNames(topology.replicas),
       scaledPools: scaledPools(topology),
     };
-    const view = { members, servers, etcdServers, ...kept, groups, ...names, snapshot, waitedMs };
+    const view = { members, servers, etcdServers, ...kept, groups, ...names, topology, snapshot, waitedMs };
     const unmet = judge(gate, view);
     const elapsedSeconds = waitedMs / 1000;
     if (unmet === undefined) {

@@ -60,7 +60,7 @@ describe("the workflows to copy and to call (D9)", () => {
     }
   });
 
-  const planning = examples.filter((file) => !file.endsWith("/drill.yml"));
+  const planning = examples.filter((file) => !/\/(drill|upgrade)\.yml$/.test(file));
 
   test.each(planning)("%s plans again when a pull request gets another base or is made ready", (file) => {
     const { on } = readWorkflow(file);

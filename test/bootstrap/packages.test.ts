@@ -3,9 +3,10 @@ import { instanceFile, instanceFiles } from "../../src/bootstrap/instance-files.
 
 /** Which packages a package may import, besides what is at the root and itself (docs/architecture.md). */
 const granted: Readonly<Record<string, readonly string[]>> = {
-  roles: ["agent", "backup", "endpoint", "etcd", "install", "kubeadm", "metrics", "restore"],
+  roles: ["agent", "backup", "endpoint", "etcd", "install", "kubeadm", "metrics", "restore", "upgrade"],
   metrics: ["agent", "kubeadm"],
-  restore: ["agent", "backup", "etcd", "kubeadm"],
+  upgrade: ["agent", "etcd", "install", "kubeadm", "restore"],
+  restore: ["agent", "backup", "etcd", "install", "kubeadm"],
   backup: ["agent", "etcd"],
   kubeadm: ["endpoint", "etcd"],
   etcd: [],

@@ -82,12 +82,12 @@ describe("what cannot change on a cluster that exists is refused, with the field
 
   test("all of them are told at once", () => {
     const wanted = { ...three, settings: { ...settings, region: "us-east1", endpoint: { ...endpoint, port: 443 } } };
-    const { diagnostics } = planChange(three, changed(wanted, { kubernetesVersion: "1.37.0" }, "prod-c"));
-    expect(diagnostics.map(({ code }) => code)).toEqual(["Q050", "Q050", "Q051"]);
+    const { diagnostics } = planChange(three, changed(wanted, { etcdDisk: { type: "pd-ssd", sizeGb: 49 } }, "prod-c"));
+    expect(diagnostics.map(({ code }) => code)).toEqual(["Q050", "Q050", "Q052"]);
   });
 
   test("what is told of a replica has no field of its own", () => {
-    const { diagnostics } = planChange(three, changed(three, { kubernetesVersion: "1.37.0" }, "prod-c"));
+    const { diagnostics } = planChange(three, changed(three, { etcdDisk: { type: "pd-ssd", sizeGb: 49 } }, "prod-c"));
     expect(diagnostics.map((each) => fieldOf(each))).toEqual([undefined]);
     expect(diagnostics).not.toContainEqual(expect.objectContaining({ path: undefined }));
     expect(Object.keys(diagnostics[0] ?? {})).not.toContain("path");
@@ -95,24 +95,10 @@ describe("what cannot change on a cluster that exists is refused, with the field
 });
 
 describe("what a replica cannot become is refused", () => {
-  test("another Kubernetes version, until upgrades are there (Q051)", () => {
-    const { steps, diagnostics } = planChange(three, changed(three, { kubernetesVersion: "1.37.0" }, "prod-c"));
-    expect(steps).toEqual([]);
-    expect(diagnostics).toMatchObject([
-      {
-        code: "Q051",
-        severity: "error",
-        message: expect.stringContaining("(prod-c runs 1.36.3, the file asks for 1.37.0)"),
-        remedy: expect.stringContaining("back to 1.36.3"),
-      },
-    ]);
-  });
-
   test("one change of all replicas is told once", () => {
-    const change = { kubernetesVersion: "1.37.0", etcdDisk: { type: "pd-ssd", sizeGb: 49 } };
+    const change = { etcdDisk: { type: "pd-ssd", sizeGb: 49 } };
     const wanted = { ...three, replicas: three.replicas.map((each) => ({ ...each, ...change })) };
     expect(planChange(three, wanted).diagnostics).toMatchObject([
-      { code: "Q051", message: expect.stringContaining("(prod-b, prod-c, prod-d run 1.36.3,") },
       { code: "Q052", message: expect.stringContaining("disks of prod-b, prod-c, prod-d cannot") },
     ]);
   });

@@ -3,7 +3,6 @@ import { clusterFile, specOf } from "../../src/adapters/cluster-files.ts";
 import releases from "../../src/bootstrap/instance/quorate/install/releases.json" with { type: "json" };
 import { mirrorContents } from "../../src/cli/mirrors/contents.ts";
 import { armFamilyOf, images } from "../../src/cluster/file/images.ts";
-import { kubernetesVersionProblem } from "../../src/cluster/file/versions.ts";
 import { parseClusterFile } from "../../src/cluster/parse.ts";
 import { desiredControlPlane } from "../../src/constructs/desired.ts";
 import { synth } from "../../src/constructs/synth.ts";
@@ -49,10 +48,8 @@ test("a file may give a checksum for every download", () => {
   expect(errors({ packages, images: "https://registry.example.com:5000/a/b-c/", checksums })).toEqual([]);
 });
 
-test("every accepted image family has repositories, and every accepted minor has its images", () => {
+test("every accepted image family has repositories", () => {
   expect(Object.keys(releases.apt).sort()).toEqual([...images, ...images.map(armFamilyOf)].sort());
-  const minors = Array.from({ length: 99 }, (_, minor) => `1.${minor}`);
-  expect(Object.keys(releases.kubeadmImages)).toEqual(minors.filter((each) => !kubernetesVersionProblem(`${each}.0`)));
 });
 
 const shape = { nodes: "bcd", pools: { general: 3 } };

@@ -92,7 +92,7 @@ const formatMistakes: Row[] = [
   ["a version with a v", "1.36.3", "v1.36.3", "Q030 8:22"],
   ["a version before the oldest", "1.36.3", "1.33.9", "Q031 8:22"],
   ["a version of another Kubernetes", "1.36.3", "2.36.3", "Q031 8:22"],
-  ["a version after the newest", "1.36.3", "1.37.0", "Q031 8:22"],
+  ["a version after the newest", "1.36.3", "1.38.0", "Q031 8:22"],
   ["a range of provider versions", "6.50.0", "~> 6.50", "Q032 31:28"],
   ["a provider of another major version", "6.50.0", "8.0.0", "Q032 31:28"],
 ];

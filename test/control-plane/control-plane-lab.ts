@@ -2,6 +2,7 @@ import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 import { TimedTerraform } from "../../bench/timed-terraform.ts";
 import { ensureKubernetes } from "../../scripts/kubernetes/programs.ts";
+import { ensureKubernetesWith, type Releases } from "../../scripts/kubernetes/releases.ts";
 import { ensurePackages } from "../../scripts/lab/packages.ts";
 import { ensureMachineImage } from "../../scripts/machine-image/machine-image.ts";
 import { LabClients } from "../../src/cli/rehearse/lab-clients.ts";
@@ -56,19 +57,21 @@ export class ControlPlaneLab {
       this.#clients = new LabClients({ place: this.place, kubernetes, program, directory: bench.directory, pauseMs });
   }
 
-  /** `programs`: folders with those of optional add-ons, for real machines. `ownImage` replaces the preloaded image. */
+  /** `programs`: folders with those of optional add-ons, for real machines. `ownImage` replaces the preloaded image. `releases` can be upgraded to. */
   static async open(
     players: Players = "namespaces",
     programs: readonly string[] = [],
     ownImage?: string,
+    releases?: Releases,
   ): Promise<ControlPlaneLab> {
     if (players === "simulation") {
       const bench = await Workbench.open();
       return new ControlPlaneLab(players, bench, await TimedTerraform.in(bench.directory));
     }
     await ensurePackages(log);
-    const kubernetes = await ensureKubernetes({ log });
-    const image = players === "machines" ? (ownImage ?? (await ensureMachineImage({ log }, programs))) : undefined;
+    const kubernetes = await (releases ? ensureKubernetesWith(releases, { log }) : ensureKubernetes({ log }));
+    const image =
+      players === "machines" ? (ownImage ?? (await ensureMachineImage({ log }, programs, releases))) : undefined;
     const bench = await Workbench.open({
       driver: (directory) => namespaceDriver({ directory, lab, kubernetes, image }),
     });

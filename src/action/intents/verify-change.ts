@@ -28,7 +28,8 @@ export async function verifyChange(change: PlannedChange, verification: Verifica
 
 async function verifyOne(cluster: PlannedCluster, { live, merged, signal }: Verification): Promise<PlannedCluster> {
   const { file, spec, outcome } = cluster;
-  if ("trouble" in outcome || hasErrors(outcome.plan.diagnostics)) return cluster;
+  // The base branch's upgrade may have stopped halfway: only the cluster knows whether it can still go back.
+  if ("trouble" in outcome || hasErrors(outcome.plan.diagnostics.filter(({ code }) => code !== "Q051"))) return cluster;
   const unverified = await merged.objection(cluster);
   if (unverified !== undefined) return { ...cluster, unverified };
   const verified = await live.verify(spec, signal);

@@ -1,5 +1,5 @@
-import { type Minor, minorOf } from "../../cluster/file/versions.ts";
 import { grants } from "../../cluster/grants.ts";
+import { kubernetesReleases, type Minor, minorOf, minors, nodeVersion } from "../../cluster/releases/releases.ts";
 import { gceName } from "../../topology/names.ts";
 import type { AddOn } from "../addon.ts";
 import { anyZone, googleAccess } from "../google-access.ts";
@@ -8,11 +8,7 @@ import { may, mayLead, ownRole } from "../rights.ts";
 
 const name = "cloud-controller-manager";
 const repository = `registry.k8s.io/cloud-provider-gcp/${name}`;
-const images = {
-  34: `${repository}:v34.2.0@sha256:3c0e6a99414cb090a7ec70217691b1dbeac31886e6b39bd1c8c3c07a1f5f4a2e`,
-  35: `${repository}:v35.0.8@sha256:5c801120f535c1e1bcbb2a840e6919fa26dcd7498ab93f5af02e26056f500e0f`,
-  36: `${repository}:v36.0.7@sha256:a4cc05c7b22871ed0ecea0d6b2622123b483e8c8ad1576195243fd176c4fffa8`,
-} satisfies Record<Minor, string>;
+const imageOf = (minor: Minor): string => `${repository}:${kubernetesReleases[minor].cloudControllerManager}`;
 const metadata = { name, namespace: "kube-system" };
 const probe = { httpGet: { scheme: "HTTPS", path: "/healthz", port: 10258 }, timeoutSeconds: 5 };
 /** Where it reads the cluster's ID, by which it names what load balancers share. */
@@ -30,7 +26,7 @@ const rights = [
 
 /** Load balancers for Services (C3). It has no say about Nodes, which work without it (docs/decisions/0071). */
 export const cloudControllerManager: AddOn = {
-  images: Object.values(images),
+  images: [...new Set(minors.map(imageOf))],
   isWanted: grants[name].isWanted,
   manifests: (spec) => {
     const google = googleAccess(spec, name, {
@@ -45,7 +41,7 @@ export const cloudControllerManager: AddOn = {
     });
     const container = {
       name,
-      image: images[minorOf(spec.kubernetesVersion)],
+      image: imageOf(minorOf(nodeVersion(spec))),
       command: [`/${name}`],
       args: [
         "--cloud-provider=gce",

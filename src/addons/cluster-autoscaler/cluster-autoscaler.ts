@@ -1,5 +1,5 @@
-import { type Minor, minorOf } from "../../cluster/file/versions.ts";
 import { grants } from "../../cluster/grants.ts";
+import { kubernetesReleases, type Minor, minorOf, minors, nodeVersion } from "../../cluster/releases/releases.ts";
 import { groupArguments, autoscaler as name } from "../../topology/workloads/autoscaling.ts";
 import { desiredPools } from "../../topology/workloads/pools.ts";
 import type { AddOn } from "../addon.ts";
@@ -8,11 +8,7 @@ import { asNobody, onReplicas } from "../on-replicas.ts";
 import { may, mayLead, ownRole } from "../rights.ts";
 
 const repository = `registry.k8s.io/autoscaling/${name}`;
-const images = {
-  34: `${repository}:v1.34.5@sha256:5c3a56440ffc76eac79e7d7e840153c1fbe7b6e02d415e76a45ba2e0ef99a266`,
-  35: `${repository}:v1.35.2@sha256:aac369dc283927a623deb1af54696efcc722ae79255aa07788422e495bab887d`,
-  36: `${repository}:v1.36.1@sha256:461388d03eb5b55db58941ee7a81d9a619dd15302b01cbab9f5a9946715994b4`,
-} satisfies Record<Minor, string>;
+const imageOf = (minor: Minor): string => `${repository}:${kubernetesReleases[minor].autoscaler}`;
 const metadata = { name, namespace: "kube-system" };
 const probe = { httpGet: { path: "/health-check", port: 8085 }, timeoutSeconds: 5 };
 const read = "get list watch";
@@ -39,14 +35,14 @@ const rights = [
 
 /** Adds nodes for pods that have none, and removes those that nobody needs (C2). Its pods elect a leader (A10). */
 export const clusterAutoscaler: AddOn = {
-  images: Object.values(images),
+  images: [...new Set(minors.map(imageOf))],
   isWanted: grants[name].isWanted,
   manifests: (spec) => {
     // No `token-url`: unlike Google's other controllers, it would take `nil` for an address.
     const google = googleAccess(spec, name, { "local-zone": anyZone(spec) });
     const container = {
       name,
-      image: images[minorOf(spec.kubernetesVersion)],
+      image: imageOf(minorOf(nodeVersion(spec))),
       command: [
         `/${name}`,
         "--cloud-provider=gce",

@@ -6,6 +6,7 @@ import { isBegun } from "../../topology/observe-begun.ts";
 import { type Restore, type RestoreSource, seedOrderOf, sourcePhrase } from "../../topology/restore/record.ts";
 import { seedsOf } from "../../topology/restore/restore.ts";
 import type { Topology } from "../../topology/topology.ts";
+import { kubeletVersion } from "../../topology/upgrade/versions.ts";
 import type { Proposal } from "../situation.ts";
 import { oldestEtcd } from "../voters/etcd-version.ts";
 import { chooseSource } from "./choose-source.ts";
@@ -96,12 +97,12 @@ function refuseUnfit(
       `The backup ${source.id} is of an earlier cluster with this name, whose keys are gone: its Secrets cannot be decrypted`,
       "Choose a backup that was taken after this cluster was created. `quorate backups` lists them",
     );
-  const wanted = desired.replicas[0]?.kubernetesVersion;
+  const [wanted] = desired.replicas.map(kubeletVersion);
   if (kubernetesVersion === wanted) return undefined;
   return refusal(
     "Q171",
     `The backup ${source.id} is of Kubernetes ${kubernetesVersion}, and the file asks for ${wanted}`,
-    `Choose another backup, or set kubernetesVersion to ${kubernetesVersion} if the cluster's instances are gone`,
+    `Choose another backup, or set kubernetesVersion to ${kubernetesVersion} and upgrade after the restore`,
     ["spec", "kubernetesVersion"],
   );
 }

@@ -1,11 +1,14 @@
 import type { Gate } from "../../plan/gate.ts";
 import { enrolled, type Fleet } from "../../topology/fleet.ts";
 import type { Instance } from "../../topology/topology.ts";
+import { controlPlaneVersion } from "../../topology/upgrade/versions.ts";
 import { ableOf, find, healthyServers, isIdle, named, type Situation, staying } from "../situation.ts";
 
-/** Whether the API server of an instance that stays is to get other options. */
-export function getsOptions({ target }: Situation, fleet: Fleet, { name, apiServer }: Instance): boolean {
-  return named(target, fleet, name).apiServer !== apiServer;
+/** Whether the API server of an instance that stays is to get other options, or another version. */
+export function getsOptions({ target }: Situation, fleet: Fleet, instance: Instance): boolean {
+  const wanted = named(target, fleet, instance.name);
+  const getsVersion = fleet.serves && controlPlaneVersion(wanted) !== controlPlaneVersion(instance);
+  return getsVersion || wanted.apiServer !== instance.apiServer;
 }
 
 /**

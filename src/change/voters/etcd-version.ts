@@ -1,3 +1,4 @@
+import { compareVersions } from "../../cluster/releases/releases.ts";
 import { voting } from "../../topology/fleet.ts";
 import type { Topology } from "../../topology/topology.ts";
 
@@ -9,6 +10,5 @@ export function oldestEtcd(topology: Topology): string | undefined {
   const versions = voting(topology)
     .of(topology)
     .flatMap(({ etcdVersion }) => etcdVersion ?? []);
-  // Nearly always there is one. Comparing it with itself took a third of the planner's time.
-  return [...new Set(versions)].toSorted((a, b) => a.localeCompare(b, "en", { numeric: true }))[0];
+  return [...new Set(versions)].toSorted(compareVersions)[0];
 }

@@ -9,6 +9,7 @@ import type { Instance, Topology } from "../../topology/topology.ts";
 import { endpointSteps } from "../endpoint/endpoint-steps.ts";
 import { isHealthy } from "../health.ts";
 import { find, has, healthyMembers, isOnly, type Proposal, restarting } from "../situation.ts";
+import { isAhead } from "../upgrade/versions-by-now.ts";
 import { revive } from "./lost-quorum.ts";
 
 /** How a replacement begins: with a step of its own, or by going on with what is under way. */
@@ -36,7 +37,9 @@ export function replaceReplica(
   const replica = observed === null ? undefined : find(observed, fleet, name);
   if (observed === null || replica === undefined) return { said: [] };
   if (replica.markedForReplacement === true || observed.remove.includes(name)) return { said: [] };
-  if (isJoining(fleet, observed, desired, replica) && !again) return { said: [goesOn(name)] };
+  // A replica whose upgrade has failed is out of the endpoint, too.
+  const hasFailed = isAhead(replica, fleet.of(observed)) && !isHealthy(health, name, [replica]);
+  if (isJoining(fleet, observed, desired, replica) && !again && !hasFailed) return { said: [goesOn(name)] };
   if (isOnly(observed, desired, fleet, name)) {
     const leaves = fleet.of(observed).length > 1;
     return leaves ? { said: [finishesFirst(name)] } : refusalOfOnly(fleet, observed, name, health);

@@ -6,6 +6,7 @@ import { agentOf, hasLegacyAgent } from "../../topology/agent.ts";
 import { withOptions } from "../../topology/api-server.ts";
 import { changedAll, enrolled, type Fleet } from "../../topology/fleet.ts";
 import type { Instance } from "../../topology/topology.ts";
+import { isUpgrade } from "../../topology/upgrade/versions.ts";
 import { drain, endpointSteps } from "../endpoint/endpoint-steps.ts";
 import {
   healthyMembers,
@@ -17,6 +18,7 @@ import {
   restarting,
   type Situation,
 } from "../situation.ts";
+import { versionTitle, withRestartedVersions } from "../upgrade/restart.ts";
 import { getsOptions, optionsWork } from "./api-options.ts";
 import { bringBack } from "./lost-quorum.ts";
 
@@ -31,10 +33,15 @@ export function restartSafely(situation: Situation, fleet: Fleet): Proposal | un
   const able = restarting(situation, fleet).filter(({ name }) => isSpareable(situation, fleet, name));
   const { current } = situation;
   // Other options are tried where the last ones may have failed, and not on one more.
-  const due = able.filter((each) => getsOptions(situation, fleet, each));
+  const wanted = (each: Instance) => named(situation.target, fleet, each.name);
+  const due = able.filter(
+    (each) => getsOptions(situation, fleet, each) || each.etcdVersion !== wanted(each).etcdVersion,
+  );
   const out =
     due.find((each) => isIdle(situation, each)) ??
-    due.find((each) => !endpointSteps(current).reaches(current.endpoint, each));
+    due.find((each) => fleet.serves && !endpointSteps(current).reaches(current.endpoint, each)) ??
+    // A rollback starts with the last one that was upgraded, which may be stuck.
+    due.findLast((each) => isUpgrade(wanted(each), each));
   // No gate waits for an unhealthy replica before the others know the etcd nodes.
   const replica =
     out ?? able.find(({ name }) => fleet.votes || healthyServers(situation, [name]).length > 0) ?? able[0];
@@ -87,7 +94,10 @@ export function mendOptions(situation: Situation, fleet: Fleet): Proposal | unde
   );
   if (down === undefined) return undefined;
   return {
-    ...updateReplica(situation, fleet, down, down.machineType),
+    ...updateReplica(situation, fleet, down, {
+      machineType: down.machineType,
+      ...(down.etcdVersion && { etcdVersion: down.etcdVersion }),
+    }),
     endpoint: { interruption: "none", reason: "the replica is not serving the API" },
     gates: [{ when: "after", check: "api-ready", subject: down.name }],
   };
@@ -99,6 +109,7 @@ function changes({ target }: Situation, fleet: Fleet, replica: Instance): string
   const wanted = named(target, fleet, name);
   if (wanted.machineType !== machineType) return `Changing the machine type of ${name}`;
   if (hasLegacyAgent(replica, wanted.startupScript)) return `Restarting ${name}, whose agent cannot update itself,`;
+  if (versionTitle(replica, wanted, fleet) !== undefined) return `Changing the version of ${name}`;
   return wanted.apiServer === apiServer ? `Updating ${name}'s etcd endpoints` : `Updating ${name}'s API server options`;
 }
 
@@ -114,11 +125,12 @@ function refusalToRestart(situation: Situation, fleet: Fleet, name: string): Ref
   const failed = optionsWork(situation, fleet, named(situation.current, fleet, name)).find(({ subject }) =>
     down.includes(subject),
   );
+  const upgrades = versionTitle(named(situation.current, fleet, name), named(situation.target, fleet, name), fleet);
   return refusal(
     "Q053",
     `${name} cannot be restarted while ${names} is not healthy: ${reason}`,
     failed
-      ? `If ${failed.subject} does not start with its new options, correct or revert spec.controlPlane.apiServer. Otherwise, repair it`
+      ? `If ${failed.subject} does not start with its new ${upgrades ? "version, revert the upgrade" : "options, correct or revert spec.controlPlane.apiServer"}. Otherwise, repair it`
       : remedy,
   );
 }
@@ -150,20 +162,16 @@ function restart(situation: Situation, fleet: Fleet, replica: Instance): Proposa
 }
 
 /** Stops an instance, or its API server, and starts it again as it is wanted; its data disk stays. */
-function updateReplica(
-  situation: Situation,
-  fleet: Fleet,
-  replica: Instance,
-  machineType = named(situation.target, fleet, replica.name).machineType,
-): Proposal {
+function updateReplica(situation: Situation, fleet: Fleet, replica: Instance, kept: Partial<Instance> = {}): Proposal {
   const { current, target } = situation;
   const { name } = replica;
-  const { etcdServers, apiServer, startupScript } = named(target, fleet, name);
+  const wanted = { ...named(target, fleet, name), ...kept };
+  const { machineType, etcdServers, apiServer, startupScript } = wanted;
   // The new agent may need the metadata that an earlier release did not write.
   const { lacks: _, ...complete } = replica;
   const booted = !replica.running && hasLegacyAgent(replica, startupScript) ? { ...complete, startupScript } : replica;
   const updated = {
-    ...withOptions(booted, apiServer),
+    ...withRestartedVersions(withOptions(booted, apiServer), wanted, fleet),
     machineType,
     running: true,
     ...(etcdServers && { etcdServers }),
@@ -172,7 +180,7 @@ function updateReplica(
   return {
     kind: `update-${fleet.instance}`,
     subject: name,
-    title: titleFor(replica, updated),
+    title: titleWithVersion(replica, updated, fleet),
     before: current,
     after: changedAll(current, (each) => (each.name === name ? updated : each)),
     endpoint:
@@ -181,6 +189,13 @@ function updateReplica(
         : effect(situation, fleet, replica, safe),
     gates: [...optionsWork(situation, fleet, replica), ...runsAgain(situation, fleet, name)],
   };
+}
+
+function titleWithVersion(was: Instance, is: Instance, fleet: Fleet): string {
+  const [version, other] = [versionTitle(was, is, fleet), titleFor(was, is)];
+  if (version === undefined) return other;
+  const changesMore = !was.running || was.machineType !== is.machineType || was.apiServer !== is.apiServer;
+  return changesMore ? `${version}; ${other.charAt(0).toLowerCase()}${other.slice(1)}` : version;
 }
 
 function titleFor(
@@ -219,7 +234,8 @@ function effect({ current, target }: Situation, fleet: Fleet, replica: Instance,
   if (safe && fleet.serves) return endpointSteps(current).whileDown(current.endpoint, replica);
   if (safe) return { interruption: "none", reason: "the other etcd nodes keep quorum" };
   const { name } = replica;
-  if (fleet.votes && named(target, fleet, name).machineType === replica.machineType)
+  const { machineType, etcdVersion } = named(target, fleet, name);
+  if (fleet.votes && machineType === replica.machineType && etcdVersion === replica.etcdVersion)
     return { interruption: "outage", reason: `the API server of ${name} restarts while clients use it` };
   const reason = fleet.votes ? `etcd has no quorum while ${name} restarts` : `the API is down while ${name} restarts`;
   return { interruption: "outage", reason };

@@ -1,8 +1,9 @@
-import type { Command } from "commander";
+import { type Command, Option } from "commander";
 import type { ExitCode } from "../exit.ts";
 import type { Screen } from "../screen.ts";
 import type { AddOptions } from "./add.ts";
 import type { RemoveOptions } from "./remove.ts";
+import type { UpgradeOptions } from "./upgrade.ts";
 
 /** The commands that change only a cluster file. */
 export function editing(root: Command, screen: Screen, finish: (code: ExitCode) => void): void {
@@ -34,5 +35,19 @@ export function editing(root: Command, screen: Screen, finish: (code: ExitCode) 
     .option("--dry-run", dryRun, false)
     .action(async (file: string, targets: string[], options: RemoveOptions) =>
       finish(await (await import("./remove.ts")).remove(file, targets, options, screen)),
+    );
+  root
+    .command("upgrade")
+    .description(
+      "Write another version into a cluster file, and say what stands in its way. A new minor emulates the old one, so it can be reverted. This command changes only the file.",
+    )
+    .argument("<file>", "cluster file")
+    .argument("[version]", "such as 1.37.3 or 1.37 (default: the newest known patch release, or else the next minor)")
+    .option("--commit", "remove emulatedVersion, after which there is no way back but a restore", false)
+    .addOption(new Option("--etcd", "the version is etcd's").default(false).conflicts("commit"))
+    .option("--offline", "do not ask the cluster", false)
+    .option("--dry-run", dryRun, false)
+    .action(async (file: string, version: string | undefined, options: UpgradeOptions) =>
+      finish(await (await import("./upgrade.ts")).upgrade(file, version, options, screen)),
     );
 }

@@ -54,11 +54,11 @@ export function requireCheckout(): string {
 }
 
 /** Finds what instances in namespaces need; what is missing is installed and built. Throws LabError. */
-export async function findLab(screen: Screen, driver: DriverName = "namespaces"): Promise<LabParts> {
+export async function findLab(screen: Screen, driver: DriverName = "namespaces", upgrades = false): Promise<LabParts> {
   const script = requireCheckout();
   if (process.getuid?.() !== 0)
     throw new LabError("Only root can create namespaces, disks and networks.", "Run it as root");
-  const running = promisify(execFile)(process.execPath, [script, driver]);
+  const running = promisify(execFile)(process.execPath, [script, driver, ...(upgrades ? ["upgrades"] : [])]);
   running.child.stderr?.on("data", (text: Buffer) => screen.tell(text.toString()));
   try {
     return partsShape.parse(JSON.parse((await running).stdout));

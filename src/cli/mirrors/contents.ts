@@ -1,6 +1,6 @@
 import releases from "../../bootstrap/instance/quorate/install/releases.json" with { type: "json" };
 import type { ClusterSpec } from "../../cluster/cluster-spec.ts";
-import { minorOf } from "../../cluster/file/versions.ts";
+import { kubernetesReleases, minorOf, nodeVersion } from "../../cluster/releases/releases.ts";
 import { desiredControlPlane } from "../../constructs/desired.ts";
 import { withMonitoringChart } from "../../monitoring/stack.ts";
 import { allInstances } from "../../topology/fleet.ts";
@@ -37,11 +37,16 @@ function downloads(spec: ClusterSpec, { replicas }: Topology, families: readonly
   const paths = (program: { readonly path: string; readonly version?: string }, on: readonly string[]) =>
     on.map((family) =>
       program.path
-        .replaceAll("{version}", program.version ?? spec.kubernetesVersion)
+        .replaceAll("{version}", program.version ?? nodeVersion(spec))
         .replaceAll("{arch}", family.endsWith("-arm64") ? "arm64" : "amd64"),
     );
   const runHelm = replicas.filter(({ charts }) => charts !== undefined).map(({ image }) => image);
-  return sorted([...Object.values(everywhere).flatMap((program) => paths(program, families)), ...paths(helm, runHelm)]);
+  return sorted([
+    ...Object.values(everywhere).flatMap((program) => paths(program, families)),
+    // It renders the manifests of a control plane that is ahead of its kubelets.
+    ...paths({ ...everywhere.kubeadm, version: spec.kubernetesVersion }, families),
+    ...paths(helm, runHelm),
+  ]);
 }
 
 /** A download without a known checksum needs its publisher's checksum file beside it. */
@@ -58,11 +63,12 @@ function repositories(families: readonly string[]): readonly Fetched[] {
   return [...suites].map(([path, names]) => ({ kind: "apt", source: `http://${path}`, path, detail: names.join() }));
 }
 
-function images({ kubernetesVersion }: ClusterSpec, topology: Topology): readonly Fetched[] {
-  const { coredns, pause } = releases.kubeadmImages[`1.${minorOf(kubernetesVersion)}`];
+function images(spec: ClusterSpec, topology: Topology): readonly Fetched[] {
+  const { coredns, pause } = kubernetesReleases[minorOf(nodeVersion(spec))];
   const components = ["apiserver", "controller-manager", "scheduler", "proxy"];
   const ofKubeadm = [
-    ...components.map((component) => `kube-${component}:v${kubernetesVersion}`),
+    ...components.map((component) => `kube-${component}:v${nodeVersion(spec)}`),
+    ...components.slice(0, -1).map((component) => `kube-${component}:v${spec.kubernetesVersion}`),
     `coredns/coredns:${coredns}`,
     `pause:${pause}`,
   ];

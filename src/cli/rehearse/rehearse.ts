@@ -20,6 +20,7 @@ import { writePage } from "../write-page.ts";
 import { type PerformOptions, perform } from "./perform.ts";
 import { RehearsalLab } from "./rehearsal-lab.ts";
 import { rehearsedPart } from "./rehearsed-part.ts";
+import { needsUpgrades, rehearsedVersions } from "./rehearsed-versions.ts";
 
 export interface RehearseOptions extends PerformOptions {
   /** The cluster file as it is now; nothing: the rehearsal creates the cluster. */
@@ -37,8 +38,13 @@ export interface RehearseOptions extends PerformOptions {
 export async function rehearseFile(path: string, options: RehearseOptions, screen: Screen): Promise<ExitCode> {
   requireCheckout();
   // Each by itself: two files of one cluster are a mistake anywhere else.
-  const wanted = rehearsedPart(await readClusterFile(path), options);
-  const from = options.from === undefined ? undefined : rehearsedPart(await readClusterFile(options.from), options);
+  const [next, present] = [
+    await readClusterFile(path),
+    options.from === undefined ? undefined : await readClusterFile(options.from),
+  ];
+  const [was, is] = present?.spec && next.spec ? rehearsedVersions(present.spec, next.spec) : [];
+  const wanted = rehearsedPart(next, { ...options, versions: is });
+  const from = present && rehearsedPart(present, { ...options, versions: was });
   const files = from === undefined ? [wanted] : [wanted, from];
   tellDiagnostics(screen, diagnosticsOf(files), files);
   if (files.some(({ diagnostics }) => hasErrors(diagnostics))) return 1;
@@ -47,7 +53,11 @@ export async function rehearseFile(path: string, options: RehearseOptions, scree
   // Workloads need a cluster before anything happens to it.
   const before = from ?? (options.workloads ? wanted : undefined);
   const leftOut = [...new Set(diagnosticsOf(files).flatMap(({ code, message }) => (code === "Q136" ? [message] : [])))];
-  const parts = await findLab(screen, options.workloads ? "machines" : "namespaces");
+  const parts = await findLab(
+    screen,
+    options.workloads ? "machines" : "namespaces",
+    files.map(specOf).some(needsUpgrades),
+  );
   const lab = await RehearsalLab.open(join(quorateFolder("."), "rehearsal"), parts);
   try {
     const rehearsal = { ...(await perform(lab, wanted, before, options, (line) => screen.tell(`${line}\n`))), leftOut };

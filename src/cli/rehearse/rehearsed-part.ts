@@ -3,15 +3,18 @@ import { type ClusterFile, clusterFile, isBad, specOf } from "../../adapters/clu
 import type { ClusterSpec } from "../../cluster/cluster-spec.ts";
 import { isNetworkChart } from "../../cluster/file/charts/charts.ts";
 import { diagnose } from "../../cluster/problem.ts";
+import type { FileVersions } from "../../cluster/releases/next-versions.ts";
 import type { Violation } from "../../cluster/violation.ts";
 import type { Path } from "../../cluster/yaml/source.ts";
-import { onMachines } from "../../rehearse/workloads/shop.ts";
 import { desiredPools, sizeOf } from "../../topology/workloads/pools.ts";
 import type { Fault } from "./rehearsal-fault.ts";
+import { labReleases, rehearsedVersions } from "./rehearsed-versions.ts";
 
 interface Asked {
   readonly workloads?: boolean;
   readonly fault?: Fault;
+  /** The versions to run in place of the file's. Absent: the lab's usual ones. */
+  readonly versions?: FileVersions | undefined;
 }
 
 /** All of them run on one machine. */
@@ -32,8 +35,8 @@ export function rehearsedPart(file: ClusterFile, asked: Asked): ClusterFile {
   return { ...file, text, spec, diagnostics: [...file.diagnostics, ...placed] };
 }
 
-function reduced(file: ClusterFile, { workloads }: Asked) {
-  const { addons, workers, kubernetesVersion } = specOf(file);
+function reduced(file: ClusterFile, { workloads, versions = rehearsedVersions(specOf(file), specOf(file))[0] }: Asked) {
+  const { addons, workers, kubernetesVersion, etcd } = specOf(file);
   const written = parse(file.text);
   const { spec } = written;
   const leftOut: Violation[] = [];
@@ -64,9 +67,12 @@ function reduced(file: ClusterFile, { workloads }: Asked) {
     pool.size = Math.min(autoscale.max, Math.max(autoscale.min, pool.zones.length, 2));
     say(["workers", index, "autoscale"], `The autoscaler is left out: pool ${pool.name} has the size ${pool.size}`);
   }
-  if (workloads && kubernetesVersion !== onMachines.kubernetesVersion) {
-    spec.kubernetesVersion = onMachines.kubernetesVersion;
+  Object.assign(spec, { kubernetesVersion: versions.kubernetesVersion, emulatedVersion: versions.emulatedVersion });
+  if (kubernetesVersion !== versions.kubernetesVersion)
     say(["kubernetesVersion"], `Kubernetes ${spec.kubernetesVersion} is used instead of ${kubernetesVersion}`);
+  if (etcd.version !== versions.etcdVersion) {
+    spec.etcd = { ...spec.etcd, version: versions.etcdVersion };
+    say(["etcd", "version"], `etcd ${versions.etcdVersion ?? labReleases.etcd[0]} is used instead of ${etcd.version}`);
   }
   return { text: stringify(written, { aliasDuplicateObjects: false }), leftOut };
 }

@@ -4,7 +4,7 @@ import type { ClusterSpec } from "../../cluster/cluster-spec.ts";
 import { isUserError } from "../../cluster/user-error.ts";
 import { ownAgent } from "../../constructs/desired.ts";
 import { healthOf } from "../../probe/health.ts";
-import type { Watch } from "../../probe/watch.ts";
+import type { Snapshot, Watch } from "../../probe/watch.ts";
 import type { ClusterStatus } from "../../report/json/status-document.ts";
 import { clusterStatus, unseenStatus } from "../../report/status/cluster-status.ts";
 import { apiEndpoint } from "../../topology/cluster-metadata.ts";
@@ -24,6 +24,7 @@ const firstLookMs = 20_000;
 export interface Looked {
   readonly status: ClusterStatus;
   readonly topology: Topology | undefined;
+  readonly reports?: Snapshot;
 }
 
 /** Looks at one cluster, as often as it is asked to. Only reads. */
@@ -72,7 +73,7 @@ export class ClusterLook {
       // Only advice depends on it, so a failure must not hide that the cluster is down.
       const lost = status.condition === "down" && (await findDisaster(topology, this.#cloud).catch(() => undefined));
       const disaster = topology.restore?.stage === "seeding" ? "restoring" : lost || (topology.restore && "restoring");
-      return { status: { ...status, ...(disaster && { disaster }) }, topology };
+      return { status: { ...status, ...(disaster && { disaster }) }, topology, reports };
     } catch (error) {
       if (!isUserError(error)) throw error;
       return { status: unseenStatus(subject, error), topology: undefined };

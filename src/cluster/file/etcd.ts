@@ -1,12 +1,13 @@
 import * as z from "zod";
 import type { Problem } from "../problem.ts";
 import { backup } from "./backup.ts";
-import { machineType, named, whole } from "./fields.ts";
+import { machineType, named, text, whole } from "./fields.ts";
 import { diskTypes } from "./machine-series.ts";
 import { replicaName, zoneName } from "./names.ts";
 import type { Section, SectionRule } from "./section.ts";
 import { votersSpread } from "./spread.ts";
-import { plannedKeys, refusals, type ValueRefusal } from "./value-refusal.ts";
+import { refusals, type ValueRefusal } from "./value-refusal.ts";
+import { etcdPattern, etcdVersionProblem } from "./versions.ts";
 
 /** GCE's limits for a disk, in GB; etcd's own needs set the lower one. */
 const diskSize = { min: 10, max: 65536 };
@@ -55,23 +56,26 @@ const quorumReads = z
   .register(refusals, onlyQuorumReads)
   .default(true);
 
-const planned = {
-  version: "Remove it: a new cluster gets the version that Quorate is tested with, and keeps that",
-};
+const version = text(etcdVersionProblem, {
+  title: "etcd version",
+  description:
+    "Full version x.y.z. Changing it upgrades etcd, and a new minor cannot be reverted. Default: the version that the cluster runs.",
+  pattern: etcdPattern,
+  examples: ["3.7.5"],
+}).optional();
 
 /** The topology where the file names none. */
-const stacked = z
-  .strictObject({
-    topology: z
-      .literal("stacked")
-      .meta({ title: "etcd topology", description: "stacked: a member on every replica." })
-      .optional()
-      .default("stacked"),
-    quorumReads,
-    disk,
-    backup,
-  })
-  .register(plannedKeys, planned);
+const stacked = z.strictObject({
+  topology: z
+    .literal("stacked")
+    .meta({ title: "etcd topology", description: "stacked: a member on every replica." })
+    .optional()
+    .default("stacked"),
+  version,
+  quorumReads,
+  disk,
+  backup,
+});
 
 const node = z
   .strictObject({
@@ -84,23 +88,22 @@ const node = z
   })
   .meta({ title: "etcd node", description: "One instance that runs a member of etcd and nothing else." });
 
-const external = z
-  .strictObject({
-    topology: z
-      .literal("external")
-      .meta({ title: "etcd topology", description: "external: members on instances of their own." }),
-    machineType: machineType("Machine type of all nodes without their own.").default("e2-standard-2"),
-    nodes: z.array(node).meta({
-      title: "etcd nodes",
-      description: "1, 3 or 5 instances. The first one bootstraps a new cluster.",
-      minItems: 1,
-      maxItems: 5,
-    }),
-    quorumReads,
-    disk,
-    backup,
-  })
-  .register(plannedKeys, planned);
+const external = z.strictObject({
+  topology: z
+    .literal("external")
+    .meta({ title: "etcd topology", description: "external: members on instances of their own." }),
+  machineType: machineType("Machine type of all nodes without their own.").default("e2-standard-2"),
+  nodes: z.array(node).meta({
+    title: "etcd nodes",
+    description: "1, 3 or 5 instances. The first one bootstraps a new cluster.",
+    minItems: 1,
+    maxItems: 5,
+  }),
+  version,
+  quorumReads,
+  disk,
+  backup,
+});
 
 const schema = z
   .discriminatedUnion("topology", [stacked, external])

@@ -1,12 +1,12 @@
 import type { Problem } from "../problem.ts";
 import { quote } from "../quote.ts";
+import { minors, oldestEtcdPatches } from "../releases/releases.ts";
 
-/** The minor versions of Kubernetes 1 that replicas can be set up with, oldest first. */
-const minors = [34, 35, 36] as const;
 const number = "(0|[1-9][0-9]{0,5})";
 const exact = new RegExp(`^${number}\\.${number}\\.${number}$`);
 
 export const kubernetesPattern = `^1\\.(${minors.join("|")})\\.${number}$`;
+export const etcdPattern = `^3\\.(${Object.keys(oldestEtcdPatches).join("|")})\\.${number}$`;
 export const providerPattern = `^[567]\\.${number}\\.${number}$`;
 
 /** What is wrong with a Kubernetes version; undefined when Quorate supports it. */
@@ -30,10 +30,15 @@ export function providerVersionProblem(version: string): Problem | undefined {
   };
 }
 
-/** A minor version of Kubernetes 1 that Quorate supports. */
-export type Minor = (typeof minors)[number];
-
-/** The minor of a version that a cluster spec has. */
-export function minorOf(version: string): Minor {
-  return Number(version.split(".")[1]) as Minor;
+/** Returns what is wrong with a version of etcd; undefined if Quorate supports it. */
+export function etcdVersionProblem(version: string): Problem | undefined {
+  const [, major, minor, patch] = exact.exec(version) ?? [];
+  if (major === "3" && Number(patch) >= (oldestEtcdPatches[Number(minor)] ?? Number.POSITIVE_INFINITY))
+    return undefined;
+  const accepted = Object.entries(oldestEtcdPatches).map(([each, oldest]) => `3.${each} from 3.${each}.${oldest}`);
+  return {
+    code: "Q181",
+    message: `${quote(version)} is not a supported version of etcd`,
+    remedy: `Write a version in full, without a v: ${accepted.join(", or ")}`,
+  };
 }

@@ -61,7 +61,7 @@ function upload(world: World, machine: Machine, backup: { bucket: string; tier: 
     ...{ format: "1", ...owner, instance: machine.name, takenAt, revision: String(revision), keyGeneration: "1" },
     sha256: createHash("sha256").update(snapshot).digest("hex"),
     etcdVersion: machine.metadata[metadataKey.etcdVersion],
-    kubernetesVersion: machine.metadata[metadataKey.kubernetesVersion],
+    kubernetesVersion: machine.metadata[metadataKey.kubeletVersion] ?? machine.metadata[metadataKey.kubernetesVersion],
   };
   const part = "--snapshot\r\nContent-Type: application/";
   const head = `${part}json\r\n\r\n${JSON.stringify({ metadata })}\r\n${part}octet-stream\r\n\r\n`;

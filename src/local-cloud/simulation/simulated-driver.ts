@@ -10,6 +10,7 @@ import { type ChangeTimes, lead } from "./leader.ts";
 import { clusterName, isBalanced, poolOf } from "./machine-metadata.ts";
 import { orderOf } from "./seed.ts";
 import { statusReport } from "./status.ts";
+import { upgrade } from "./upgrade.ts";
 import { holds, passVirtualIps } from "./virtual-ip.ts";
 import { type SimulatedReplica, type SimulationState, World } from "./world.ts";
 
@@ -95,6 +96,7 @@ function tick(world: World, times: SimulationTimes): void {
   for (const machine of inPhase("waiting")) bootstrap(world, machine);
   passVirtualIps(world);
   for (const machine of world.machines()) updateAgent(world, machine, times.bootMs);
+  for (const machine of world.machines()) upgrade(world, machine, times.bootMs);
   for (const key of world.clusters.keys()) backUp(world, key, times.reportMs);
   for (const machine of world.machines()) report(world, machine, times);
 }
@@ -113,6 +115,7 @@ function power(world: World, machine: Machine): void {
     waitsFor: "",
     startedWith: argumentsOf(machine),
     agent: bootedAgent(machine),
+    ...(old?.versions && { versions: old.versions }),
     defragmentation: { round: roundOf(machine), begun: false },
   });
 }

@@ -10,6 +10,7 @@ import { type Alive, type Etcd, learners, type Member, voters } from "./etcd.ts"
 import { addOns, charts, etcdServers, extraSans } from "./machine-metadata.ts";
 import { poolsReport } from "./pools.ts";
 import { restoreReport } from "./seed.ts";
+import { versionsReport } from "./upgrade.ts";
 import type { SimulatedReplica, World } from "./world.ts";
 
 /** What a replica reports. */
@@ -53,6 +54,7 @@ export function statusReport(
     ...(serves ? poolsReport(world, machine) : { nodes: null, draining: {}, autoscaler: null }),
     backup: backupReport(world, machine),
     ...restoreReport(world, machine),
+    ...versionsReport(world, machine),
     sequence: replica.sequence,
   };
 }

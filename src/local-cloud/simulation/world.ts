@@ -1,3 +1,4 @@
+import type { Versions } from "../../topology/upgrade/versions.ts";
 import type { DriverHost, Machine } from "../driver.ts";
 import type { ClusterFact } from "../facts.ts";
 import type { DriverEvent } from "../journal.ts";
@@ -29,6 +30,9 @@ export interface SimulatedReplica {
   /** The etcd nodes that its API server was started with, as metadata has them. */
   readonly startedWith?: string | undefined;
   readonly agent?: SimulatedAgent;
+  /** The versions that it runs, and since when it has been downloading others. */
+  readonly versions?: Versions;
+  readonly downloadingSince?: number;
   /** The round of defragmentation in its metadata, and whether it has acted on that since it booted. */
   readonly defragmentation?: { readonly round: number; readonly begun: boolean };
 }

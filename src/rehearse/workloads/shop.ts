@@ -2,7 +2,7 @@ import * as z from "zod";
 import { clientNamespace } from "../client.ts";
 
 /** What real machines have: they reach no registry. */
-export const onMachines = { image: "quorate.test/debian:12", kubernetesVersion: "1.36.3" } as const;
+export const onMachines = { image: "quorate.test/debian:12" } as const;
 
 /** What the deployment of a rehearsal is asked to be. */
 export interface Shop {

@@ -36,6 +36,7 @@ const replica = z
     caDays: z.int().optional().describe("Whole days until the first of its CAs expires, if it reports that."),
     diskPercent: z.int().min(0).max(100).nullable().describe("How full its data disk is."),
     dataBytes: z.int().min(0).nullable().describe("Size of etcd's database on its disk."),
+    upgradeWaitsFor: z.string().optional().describe("Why it does not run the versions in its metadata yet."),
     usedBytes: z.int().min(0).optional().describe("Size that the database would have after a defragmentation."),
     quotaBytes: z.int().min(0).optional().describe("Size at which etcd refuses writes."),
     agent: z
@@ -77,6 +78,7 @@ const cluster = z
     mayFail: z.int().min(0).describe("How many more instances may fail, whichever they are, before the API stops."),
     endpoint: z.object({ address: z.string(), port: z.int() }).nullable().describe("Where clients reach the API."),
     kubernetesVersions: z.array(z.string()).describe("More than one only in the middle of an upgrade."),
+    emulatedVersion: z.string().optional().describe("The minor that control planes emulate, if any does."),
     etcdVersions: z.array(z.string()),
     voters: z.array(z.string()).describe("The voting members, as etcd's leader lists them; without one, as announced."),
     replicas: z.array(replica),

@@ -47,4 +47,6 @@ const phrases = {
   defragmented: (names) => `etcd on ${names} is defragmented`,
   "none-defragmenting": () => "no etcd member is being defragmented",
   "agent-current": (names, one) => `${names} ${one ? "runs" : "run"} the new agent`,
+  "versions-run": (names, one) => `${names} ${one ? "runs" : "run"} the planned versions`,
+  "backup-recent": () => "there is a recent backup",
 } satisfies Record<Check, (names: string, one: boolean) => string>;

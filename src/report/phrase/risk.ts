@@ -18,8 +18,9 @@ import { lostNodes } from "../risk/nodes.ts";
 import { unplacedPods } from "../risk/placement.ts";
 import { changedPools } from "../risk/pools.ts";
 import { fatalLoss, lostRedundancy, survivesAnyZone, zonesPhrase } from "../risk/redundancy.ts";
-import { lostByRestore } from "../risk/restore.ts";
+import { lostByRestore, restoreOf } from "../risk/restore.ts";
 import { interruptions, liftedProtection, restarts, revertedDrift } from "../risk/steps.ts";
+import { versionChanges } from "../upgrade/upgrade.ts";
 import { counted } from "./count-phrase.ts";
 import { planPhrase } from "./plan-phrase.ts";
 
@@ -111,6 +112,7 @@ function stakes(plan: Plan): readonly Stake[] {
           ...widenedMetrics(from, to),
           ...lostAddOns(from, to),
           ...changedMirrors(from, to),
+          ...(restoreOf(plan) === undefined ? versionChanges(from, to).map(({ stake }) => stake) : []),
           ...replacedAgents(from, to),
           ...changedBackups(from, to),
           ...unplacedPods(from, to),

@@ -4,6 +4,7 @@ import { sameTopology } from "../../topology/equal.ts";
 import { allInstances, type Fleet, fleetsOf, fleetWith } from "../../topology/fleet.ts";
 import type { Instance, Topology } from "../../topology/topology.ts";
 import { groupBy } from "../group-by.ts";
+import { versionChanges } from "../upgrade/upgrade.ts";
 import { counted } from "./count-phrase.ts";
 
 /** Titles that are shown if the replicas stay as they are; of more, how many there are. */
@@ -17,6 +18,7 @@ export function transitionPhrase(from: Topology, to: Topology, steps: readonly D
   const shapes = fleetsOf(to).flatMap((fleet) => shapePhrase(fleet, from, to));
   const agents = steps.some((step) => traits(step).updatesAgent) ? ["update the agent"] : [];
   const replicas = [
+    ...versionChanges(from, to).map(({ phrase }) => phrase),
     ...shapes,
     ...replacements(from, to, replacedNames(steps)),
     ...restartPhrases(to, steps),
@@ -78,7 +80,7 @@ function replacements(from: Topology, to: Topology, names: readonly string[]): s
 
 /** "restart 3 replicas as n2-standard-8", "start prod-c" where it is stopped. */
 function restartPhrases(to: Topology, steps: readonly DetailedStep[]): string[] {
-  const restarting = steps.filter((step) => traits(step).restarts);
+  const restarting = steps.filter((step) => traits(step).restarts && !onlyChangesVersion(step));
   const restarts = restarting
     // A stop and the start after it are one restart.
     .filter(({ subject, id }) => !restarting.some((stop) => stop.id < id && stop.subject === subject && stops(stop)))
@@ -102,6 +104,16 @@ function restartPhrases(to: Topology, steps: readonly DetailedStep[]): string[] 
     const who = group.length > 2 ? counted(group.length, noun) : group.map(({ name }) => name).join(" and ");
     return `${verb} ${who}${rest}`;
   });
+}
+
+function onlyChangesVersion({ subject, before, after, gates }: DetailedStep): boolean {
+  const [was, is] = [before, after].map(
+    (topology) => topology && allInstances(topology).find(({ name }) => name === subject),
+  );
+  const changesVersion = gates.some(({ check }) => check === "versions-run");
+  return (
+    changesVersion && was?.running === true && was.machineType === is?.machineType && was.apiServer === is.apiServer
+  );
 }
 
 function stops({ subject, after }: DetailedStep): boolean {

@@ -12,6 +12,7 @@ export const riskKinds = {
   restore: { level: "danger", does: ["is restored", "are restored"], ending: "which loses later changes" },
   outage: { level: "danger", does: ["has an outage", "have an outage"], ending: "with an outage" },
   workloads: { level: "danger", does: ["stops workloads", "stop workloads"], ending: "and workloads stop" },
+  noWayBack: { level: "danger", does: ["is upgraded for good", "are upgraded for good"], ending: "with no way back" },
   exposure: { level: "danger", does: ["opens its API to the internet", "open their API to the internet"] },
   availability: {
     level: "danger",
@@ -29,6 +30,7 @@ export const riskKinds = {
     does: ["loses its backups", "lose their backups"],
     ending: "without backups afterwards",
   },
+  upgrade: { level: "caution", does: ["changes its version", "change their versions"] },
   login: {
     level: "caution",
     does: ["changes who may log in", "change who may log in"],

@@ -48,12 +48,14 @@ export function clusterStatus(subject: Subject, seen: Seen): ClusterStatus {
   const serving = replicas.filter(({ name }) => isHealthy(name)).length;
   const well = [...instanceNames(topology), ...voters].every(isHealthy);
   const backups = backupState(topology, [...reports.values()]);
+  const [emulatedVersion] = replicas.flatMap((replica) => replica.emulatedVersion ?? []);
   return complete(subject, {
     condition: well && !backups?.problem ? "healthy" : serving > 0 ? "degraded" : "down",
     // One replica at least has to serve; where all of them vote, a quorum has more.
     mayFail: Math.max(0, Math.min(spare, serving - 1)),
     endpoint: endpoint === undefined ? null : { address: endpoint.address, port: endpoint.port },
     kubernetesVersions: distinct(replicas.map(({ kubernetesVersion }) => kubernetesVersion)),
+    ...(emulatedVersion !== undefined && { emulatedVersion }),
     etcdVersions: distinct(instancesOf(topology).flatMap(({ instance }) => instance.etcdVersion ?? [])),
     voters,
     replicas: replicas.map((replica) => instanceStatus(replica, seen)),
@@ -137,6 +139,7 @@ function instanceStatus({ name, zone }: Instance, { health, reports, unreadable,
     dataBytes: report?.dataBytes ?? null,
     ...(typeof report?.usedBytes === "number" && { usedBytes: report.usedBytes }),
     ...(typeof report?.quotaBytes === "number" && { quotaBytes: report.quotaBytes }),
+    ...(report?.upgradeWaitsFor && { upgradeWaitsFor: report.upgradeWaitsFor }),
     ...(report && agent !== undefined && { agent: agentStatus(report, agent) }),
   };
 }

@@ -42,6 +42,7 @@ const rules: readonly ((status: ClusterStatus, now: number) => NextStep | undefi
   growDisk,
   shrinkDatabase,
   finishChange,
+  finishUpgrade,
   mendReplica,
   waitForGoogle,
   resumeBackups,
@@ -113,6 +114,15 @@ function finishChange({ file, lock, orphans }: ClusterStatus): NextStep | undefi
     return { says: `A run was interrupted (${lock.operation}). To finish it, run its command again.`, commands: [] };
   if (orphans.length === 0) return undefined;
   return { says: "A change was interrupted. To finish it:", commands: [fileCommand("apply", file)] };
+}
+
+function finishUpgrade(status: ClusterStatus): NextStep | undefined {
+  const waiting = instancesOf(status).filter(({ upgradeWaitsFor }) => upgradeWaitsFor !== undefined);
+  if (waiting.length === 0) return undefined;
+  return {
+    says: `An upgrade is not finished on ${namesOf(waiting)}. Remove the cause, or set the version in the file back. Then:`,
+    commands: [fileCommand("apply", status.file)],
+  };
 }
 
 function mendReplica(status: ClusterStatus): NextStep | undefined {

@@ -116,11 +116,15 @@ function factLines(status: ClusterStatus, now: number, { width }: TerminalOption
     status;
   const instances = [...replicas, ...etcdNodes];
   if (replicas.length === 0) return [];
+  const emulation = status.emulatedVersion === undefined ? "" : ` emulating ${status.emulatedVersion}`;
   const expiring = authorityWarning(instances);
   const facts: readonly (readonly [label: string, value: string])[] = [
     ["API", endpoint === null ? "no address" : `https://${endpoint.address}:${endpoint.port}`],
     ["Project", `${project}, ${region}`],
-    ["Versions", `Kubernetes ${kubernetesVersions.join(" and ")}, etcd ${etcdVersions.join(" and ")}`],
+    ["Versions", `Kubernetes ${kubernetesVersions.join(" and ")}${emulation}, etcd ${etcdVersions.join(" and ")}`],
+    ...instances.flatMap(({ name, upgradeWaitsFor: why }) =>
+      why === undefined ? [] : [["Upgrade", `${name} waits: ${why}`] as const],
+    ),
     ...agentPhrases(status).map((phrase) => ["Agent", phrase] as const),
     ["Certificates", certificatePhrase(instances)],
     ...(expiring === undefined ? [] : [["Warning", expiring] as const]),

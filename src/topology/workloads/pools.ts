@@ -1,6 +1,7 @@
 import type { ClusterSpec } from "../../cluster/cluster-spec.ts";
 import { bootOf } from "../../cluster/file/boot.ts";
 import { mirrorsText } from "../../cluster/file/mirrors/mirrors.ts";
+import { nodeVersion } from "../../cluster/releases/releases.ts";
 import { withGroupScripts } from "../agent.ts";
 import { byName } from "../fleet.ts";
 import { groupName, logicalId, metadataKey, resourceType } from "../names.ts";
@@ -20,7 +21,7 @@ export function desiredPools(spec: ClusterSpec, startupScript: string): readonly
         name,
         nodes: spread(autoscale?.min ?? size, zones),
         ...(autoscale && { maxNodes: spread(autoscale.max, zones) }),
-        kubernetesVersion: spec.kubernetesVersion,
+        kubernetesVersion: nodeVersion(spec),
         machineType,
         ...bootOf(spec.image, machineType, diskSizeGb),
         startupScript,

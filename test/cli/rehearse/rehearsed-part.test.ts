@@ -1,8 +1,14 @@
 import { expect, test } from "@jest/globals";
-import { KUBERNETES_VERSION } from "../../../scripts/kubernetes/programs.ts";
+import {
+  ETCD_VERSION,
+  KUBERNETES_VERSION,
+  NEXT_ETCD_VERSION,
+  NEXT_KUBERNETES_VERSION,
+} from "../../../scripts/kubernetes/programs.ts";
 import { debianImage } from "../../../scripts/machine-image/container-images.ts";
 import { clusterFile, readClusterFile } from "../../../src/adapters/cluster-files.ts";
 import { rehearsedPart } from "../../../src/cli/rehearse/rehearsed-part.ts";
+import { labReleases } from "../../../src/cli/rehearse/rehearsed-versions.ts";
 import { onMachines } from "../../../src/rehearse/workloads/shop.ts";
 import { commandLine } from "../../kit/run/command-line.ts";
 
@@ -10,7 +16,11 @@ const whole = await readClusterFile("examples/whole-cluster.yaml");
 const workloads = true;
 
 test("a rehearsal asks for what the image of real machines has", () => {
-  expect(onMachines).toEqual({ image: debianImage, kubernetesVersion: KUBERNETES_VERSION });
+  expect(onMachines).toEqual({ image: debianImage });
+  expect(labReleases).toEqual({
+    kubernetes: [KUBERNETES_VERSION, NEXT_KUBERNETES_VERSION],
+    etcd: [ETCD_VERSION, NEXT_ETCD_VERSION],
+  });
 });
 
 test("D11: pools are rehearsed only with workloads", () => {

@@ -10,6 +10,9 @@ export interface Wanted {
   /** The replicas' names; derived from the zones where they are not given. */
   readonly names?: readonly string[];
   readonly machineType?: string;
+  readonly kubernetesVersion?: string;
+  readonly emulatedVersion?: string;
+  readonly etcdVersion?: string;
   /** Zone letters of etcd's nodes, where it has some. */
   readonly nodes?: string;
   /** Machine type of these nodes. */
@@ -68,7 +71,8 @@ export function clusterText(wanted: Wanted): string {
     spec: {
       project,
       region,
-      kubernetesVersion,
+      kubernetesVersion: wanted.kubernetesVersion ?? kubernetesVersion,
+      emulatedVersion: wanted.emulatedVersion,
       image: wanted.image,
       deletionProtection,
       controlPlane: {
@@ -105,11 +109,11 @@ export function clusterText(wanted: Wanted): string {
   });
 }
 
-function etcdOf({ name = "life", nodes, nodeMachineType, etcdDiskGb }: Wanted) {
+function etcdOf({ name = "life", nodes, nodeMachineType, etcdDiskGb, etcdVersion: version }: Wanted) {
   const disk = etcdDiskGb === undefined ? undefined : { sizeGb: etcdDiskGb };
-  if (nodes === undefined) return disk && { disk };
+  if (nodes === undefined) return (disk ?? version) && { version, disk };
   const listed = nodeNames(name, nodes).map((each, i) => ({ name: each, zone: `${region}-${nodes[i]}` }));
-  return { topology: "external", machineType: nodeMachineType, nodes: listed, disk };
+  return { topology: "external", version, machineType: nodeMachineType, nodes: listed, disk };
 }
 
 function endpointOf({ internal, unmanaged, virtualIp, internalAddress, loadBalancer = "whenReplicated" }: Wanted) {

@@ -39,6 +39,9 @@ export function opens({ check, subject }: Gate, world: World, announced: Topolog
     case "none-defragmenting":
     case "reached":
       return world.up(subject);
+    case "backup-recent":
+      return true;
+    case "versions-run":
     case "agent-current":
       // An agent reports whether or not its member is healthy.
       return allInstances(announced).some(({ name, running }) => name === subject && running);

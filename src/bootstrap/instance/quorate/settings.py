@@ -49,6 +49,10 @@ class Settings:
     pool_accounts: tuple[tuple[str, str], ...] = ()
     # Where it answers the health check of its pool; 0 where nobody asks.
     health_port: int = 0
+    # The minor that its control plane emulates, such as 1.36; empty if none.
+    emulated_version: str = ""
+    # The version of its kubelet and kubeadm; empty if that is kubernetes_version.
+    kubelet_version: str = ""
 
     @property
     def region(self):
@@ -147,6 +151,8 @@ def current_settings():
         etcd_version=_optional("instance/attributes/quorate-etcd-version"),
         etcd_servers=tuple(json.loads(_optional("instance/attributes/quorate-etcd-servers") or "[]")),
         api_server=_optional("instance/attributes/quorate-api-server"),
+        emulated_version=_optional("instance/attributes/quorate-emulated-version"),
+        kubelet_version=_optional("instance/attributes/quorate-kubelet-version"),
         pool=pool,
         machine_type=metadata.read("instance/machine-type").rsplit("/", 1)[-1] if pool else "",
         node_labels=_optional("instance/attributes/quorate-node-labels") if pool else "",

@@ -1,8 +1,10 @@
-import { type Call, ok, type Route, read } from "../call.ts";
+import * as z from "zod";
+import { bodyOf, type Call, created, ok, type Route, read, write } from "../call.ts";
 import { entryAt, readBlob, readCommits, readTree, type TreeEntry, treeOf } from "../git/read.ts";
 import { GitHubError, notFound } from "../github-error.ts";
 import { presentCommit } from "../present/git.ts";
 import { nodeId } from "../present/urls.ts";
+import { branchReference } from "../state/repository.ts";
 import { resolveRef } from "./revision.ts";
 
 /** Git's own objects. */
@@ -71,12 +73,43 @@ export const gitRoutes: readonly Route[] = [
     },
   },
   {
+    method: "POST",
+    pattern: "/repos/:owner/:repo/git/refs",
+    needs: write("contents"),
+    answer: async (call) => {
+      const { ref, sha } = bodyOf(call, z.object({ ref: z.string().startsWith("refs/heads/"), sha: z.string() }));
+      if ((await resolveRef(call.state, call.repository, ref)) !== undefined)
+        throw new GitHubError(422, "Reference already exists");
+      return created(await point(call, ref, sha));
+    },
+  },
+  {
+    method: "PATCH",
+    pattern: "/repos/:owner/:repo/git/refs/*ref",
+    needs: write("contents"),
+    answer: async (call) => {
+      const { sha } = bodyOf(call, z.object({ sha: z.string(), force: z.literal(true) }));
+      return ok(await point(call, `refs/${call.params["ref"]}`, sha));
+    },
+  },
+  {
     method: "GET",
     pattern: "/repos/:owner/:repo/contents/*path",
     needs: read("contents"),
     answer: contents,
   },
 ];
+
+async function point({ state, repository, urls }: Call, ref: string, sha: string) {
+  await state.git.point(branchReference(repository, ref.replace("refs/heads/", "")), sha);
+  const base = `${urls.api}/repos/${repository.fullName}/git`;
+  return {
+    ref,
+    node_id: nodeId("REF", 1),
+    url: `${base}/${ref}`,
+    object: { type: "commit", sha, url: `${base}/commits/${sha}` },
+  };
+}
 
 async function contents(call: Call) {
   const { state, repository, params, query, urls } = call;

@@ -6,7 +6,8 @@ import { GitHubError, invalid } from "../github-error.ts";
 import { presentCommit, presentDifference } from "../present/git.ts";
 import { presentReviewComment } from "../present/issue.ts";
 import { presentPull } from "../present/pull.ts";
-import type { ReviewComment } from "../state/records.ts";
+import { branchHead, refreshMerge } from "../state/pull-requests.ts";
+import type { Pull, ReviewComment } from "../state/records.ts";
 import { checkLength } from "./comments.ts";
 
 /** More files than this GitHub does not list. */
@@ -46,6 +47,32 @@ export const pullRoutes: readonly Route[] = [
           (base === null || base === pull.base.ref),
       );
       return { list: found.toReversed().map((each) => each.pull && presentPull(each, each.pull, state, urls)) };
+    },
+  },
+  {
+    method: "POST",
+    pattern: "/repos/:owner/:repo/pulls",
+    needs: write("pull-requests"),
+    answer: async (call) => {
+      const { state, repository, token, urls } = call;
+      const { title, body, ...refs } = bodyOf(
+        call,
+        z.object({ title: z.string(), body: z.string(), head: z.string(), base: z.string() }),
+      );
+      const [head, base] = [
+        await branchHead(state, repository, refs.head),
+        await branchHead(state, repository, refs.base),
+      ];
+      if (head === undefined || base === undefined || (await state.git.isAncestor(head, base)))
+        throw invalid("PullRequest", "head", `No commits between ${refs.base} and ${refs.head}`);
+      const pull: Pull = {
+        head: { repository, ref: refs.head, sha: head },
+        base: { repository, ref: refs.base, sha: base },
+        ...{ draft: false, mergedAt: null, mergedBy: null, mergeCommitSha: null, reviews: [], baseChanges: [] },
+      };
+      const issue = state.addIssue({ repository, title, body, user: token.account, app: token.app, pull });
+      await refreshMerge(state, issue, pull);
+      return created(presentPull(issue, pull, state, urls));
     },
   },
   {

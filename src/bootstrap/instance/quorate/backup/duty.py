@@ -93,7 +93,8 @@ class Backups:
     def _take(self, etcd: Etcd, bucket: str, tier: str) -> dict[str, Any]:
         settings = self._settings
         properties = {"project": settings.project, "cluster": settings.cluster, "instance": settings.name}
-        properties["kubernetesVersion"] = settings.kubernetes_version
+        # The data is of the old version until the kubelets and kubeadm's configuration have followed an upgrade.
+        properties["kubernetesVersion"] = settings.kubelet_version or settings.kubernetes_version
         given = json.dumps(
             {"host": self._host, "path": _FILE, "bucket": bucket, "tier": tier, "properties": properties}
         )

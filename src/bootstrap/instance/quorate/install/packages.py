@@ -20,7 +20,7 @@ def install(version: str, services: Sequence[str] = ()) -> None:
     """
     try:
         sources = mirrors.follow()
-        is_bare = installed() != version or read_file(_INSTALLING) is not None
+        is_bare = installed() is None or read_file(_INSTALLING) is not None
         for name in services:
             if shutil.which(name) is None:
                 # Quorate runs it in a unit of its own.
@@ -29,10 +29,12 @@ def install(version: str, services: Sequence[str] = ()) -> None:
         if is_bare:
             write_file(_INSTALLING, version)
             system.configure_kernel()
+            programs.install_kubeadm(version, sources)
             programs.install_runtime(version, sources)
             programs.install_kubelet(version, sources)
-            programs.install_kubeadm(version, sources)
             os.remove(_INSTALLING)
+        elif installed() != version:
+            programs.switch_to(version)
     except (OSError, ValueError) as error:
         raise ProgramFailed(str(error)) from error
 

@@ -2,12 +2,18 @@
 
 import json
 import os
+import re
+import shutil
 
 from quorate.install import download, releases
-from quorate.install.mirrors import REGISTRY_HOSTS, Mirrors
+from quorate.install.mirrors import REGISTRY_HOSTS, Mirrors, follow
 from quorate.journal import say
-from quorate.program import read_file, run, write_file
+from quorate.program import answer, read_file, run, write_file
 
+# kubeadm comes last, because its version stands for all three.
+KUBERNETES = ("kubelet", "kubectl", "kubeadm")
+# Has a folder for each version, with the programs that were downloaded for an upgrade.
+_STAGED = "/usr/local/lib/quorate/kubernetes"
 # Packages use this folder too, so that a new version replaces one that apt has installed.
 _BIN = "/usr/bin"
 # Has a file for each program, which names the download that is installed.
@@ -89,16 +95,47 @@ def install_kubelet(version: str, mirrors: Mirrors) -> None:
 
 def install_runtime(kubernetes: str, mirrors: Mirrors) -> None:
     """Installs and restarts the pinned containerd, with runc, the CNI plugins and crictl. OSError, ProgramFailed."""
-    for program in ("runc", "containerd", "crictl"):
+    for program in ("runc", "containerd"):
         _install(program, mirrors)
+    install_crictl(mirrors)
     _install("cni-plugins", mirrors, folder="/opt/cni/bin")
-    settings = _CONTAINERD_SETTINGS.format(pause=releases.pause_image(kubernetes), hosts=REGISTRY_HOSTS)
+    (pause,) = re.findall(
+        r"\S+/pause:\S+", answer("kubeadm", "config", "images", "list", f"--kubernetes-version={kubernetes}")
+    )
+    settings = _CONTAINERD_SETTINGS.format(pause=pause, hosts=REGISTRY_HOSTS)
     write_file("/etc/containerd/config.toml", settings, 0o644)
-    write_file("/etc/crictl.yaml", json.dumps({"runtime-endpoint": _SOCKET}), 0o644)
     write_file(f"{_UNITS}/containerd.service", _CONTAINERD_UNIT, 0o644)
     run("systemctl", "daemon-reload")
     run("systemctl", "enable", "containerd.service")
     run("systemctl", "restart", "containerd.service")
+
+
+def install_crictl(mirrors: Mirrors) -> None:
+    """Installs crictl with its settings. OSError, ProgramFailed."""
+    write_file("/etc/crictl.yaml", json.dumps({"runtime-endpoint": _SOCKET}), 0o644)
+    _install("crictl", mirrors)
+
+
+def stage(program: str, version: str) -> str:
+    """Downloads a program of Kubernetes if need be, and returns its path. Replaces nothing. OSError, ProgramFailed."""
+    staged = f"{_STAGED}/{version}/{program}"
+    # A rollback needs no download.
+    if program == "kubeadm" and answer(program, "version", "--output=short").strip() == f"v{version}":
+        return f"{_BIN}/{program}"
+    if not os.path.exists(staged):
+        with download.verified(releases.path_of(program, version), follow()) as file:
+            download.write_program(file, staged)
+    return staged
+
+
+def switch_to(version: str) -> None:
+    """Replaces the programs of Kubernetes, and deletes the staged ones. Restarts nothing. OSError, ProgramFailed."""
+    for program, path in [(program, stage(program, version)) for program in KUBERNETES]:
+        with open(path, "rb") as file:
+            download.write_program(file, f"{_BIN}/{program}")
+    run("sync", _BIN)
+    for name in os.listdir(_STAGED):
+        shutil.rmtree(f"{_STAGED}/{name}", ignore_errors=True)
 
 
 def _install(program: str, mirrors: Mirrors, version: str | None = None, folder: str = _BIN) -> None:

@@ -23,11 +23,6 @@ def checksum_of(path: str) -> str | None:
     return _TABLE["sha256"].get(path)
 
 
-def pause_image(kubernetes: str) -> str:
-    """Returns the sandbox image that the kubeadm of this version pulls."""
-    return f"registry.k8s.io/pause:{_TABLE['kubeadmImages'][kubernetes.rpartition('.')[0]]['pause']}"
-
-
 def apt_sources(image: str, mirror: str) -> str:
     """Returns a sources.list with an image family's repositories on a mirror."""
     family = _TABLE["apt"][image]

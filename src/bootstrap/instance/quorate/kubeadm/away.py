@@ -69,10 +69,16 @@ def follow(settings: Settings):
     text = read_file(API_SERVER)
     if text is None:
         return
-    changed = re.sub(r"--etcd-servers=\S*", f"--etcd-servers={','.join(etcd_urls(settings))}", text)
+    changed = with_servers(text, settings)
     if changed != text:
         say(f"updating the API server's etcd endpoints to {', '.join(settings.etcd_servers)}")
         write_file(API_SERVER, changed)
+
+
+def with_servers(manifest: str, settings: Settings) -> str:
+    """Returns a manifest with the current etcd nodes, if the cluster has any."""
+    servers = ",".join(etcd_urls(settings))
+    return re.sub(r"--etcd-servers=\S*", f"--etcd-servers={servers}", manifest) if servers else manifest
 
 
 def issue_certificate(settings: Settings):

@@ -1,9 +1,13 @@
 """etcd beside the API server: what a replica does for its member when it comes up. `away` does the same where there is none."""
 
+import json
+
 from quorate.etcd import disk, manifest
 from quorate.etcd.admission import wait_for_turn
 from quorate.etcd.identity import Identity, claim
 from quorate.journal import Wait
+from quorate.kubeadm.configuration import REPLICA_PATCHES, etcd_image
+from quorate.program import write_file
 from quorate.settings import Settings
 
 # kubeadm's names of what has to be issued before a replica can ask etcd anything.
@@ -16,8 +20,10 @@ def claimed(settings: Settings):
     return claim(settings)
 
 
-def prepare(_: Settings, __: Wait):
-    """Nothing: kubeadm makes what a member of its own needs."""
+def prepare(settings: Settings, _: Wait):
+    """Gives the member the version in its metadata: a joining kubeadm would take the one in the cluster's configuration."""
+    patch = {"spec": {"containers": [{"name": "etcd", "image": etcd_image(settings)}]}}
+    write_file(f"{REPLICA_PATCHES}/etcd.json", json.dumps(patch))
 
 
 def holds_cluster(_: Settings):

@@ -20,6 +20,7 @@ REPLICA_PATCHES = "/var/lib/quorate/replica-patches"
 # How the kubelet of a node of a pool differs from those of replicas: workloads need the time to end that etcd needs there.
 NODE_PATCHES = "/var/lib/quorate/patches"
 NODE_KUBELET = {"shutdownGracePeriodCriticalPods": "15s"}
+_ETCD_REPOSITORY = "gcr.io/etcd-development"
 _AUDIT = "/var/log/kubernetes/audit"
 # New replicas wait in line for etcd, which takes one learner at a time; large data takes long to copy.
 _TIMEOUTS = {
@@ -148,13 +149,17 @@ def local_etcd(settings: Settings, arguments: dict[str, str]):
         "local": {
             "dataDir": DATA,
             # The project's own registry has each release. kubeadm would run the one that it was made with.
-            "imageRepository": "gcr.io/etcd-development",
+            "imageRepository": _ETCD_REPOSITORY,
             "imageTag": f"v{settings.etcd_version}",
             "extraArgs": _arguments({"quota-backend-bytes": str(8 * 1024**3), **arguments}),
             # Where API servers find a node, whatever address it has.
             "serverCertSANs": [f"{settings.name}.{settings.zone}.c.{settings.project}.internal"],
         }
     }
+
+
+def etcd_image(settings: Settings) -> str:
+    return f"{_ETCD_REPOSITORY}/etcd:v{settings.etcd_version}"
 
 
 def etcd_urls(settings: Settings):

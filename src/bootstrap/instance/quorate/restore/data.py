@@ -13,9 +13,10 @@ from quorate import metadata
 from quorate.backup import snapshot, storage
 from quorate.etcd import disk
 from quorate.etcd.client import peer_url
+from quorate.install import images
 from quorate.journal import Halt, Wait, say
-from quorate.kubeadm.configuration import local_etcd
-from quorate.program import answer, remove_file, run
+from quorate.kubeadm.configuration import etcd_image
+from quorate.program import remove_file, run
 from quorate.settings import Settings
 
 DOWNLOADS = "/var/lib/quorate"
@@ -103,9 +104,7 @@ def _etcdutl(settings: Settings) -> list[str]:
     """Returns the command that runs etcdutl: from etcd's image, unless the machine has the program."""
     if shutil.which("etcdutl"):
         return ["etcdutl"]
-    etcd = local_etcd(settings, {})["local"]
-    image, ctr = f"{etcd['imageRepository']}/etcd:{etcd['imageTag']}", ("ctr", "--namespace=k8s.io")
-    if image not in answer(*ctr, "images", "list", "--quiet").split():
-        run("crictl", "pull", image)
+    image = etcd_image(settings)
+    images.pull(image)
     mounts = [f"--mount=type=bind,src={folder},dst={folder},options=rbind:rw" for folder in (DOWNLOADS, disk.MOUNT)]
-    return [*ctr, "run", "--rm", *mounts, image, f"etcdutl-{os.urandom(4).hex()}", "etcdutl"]
+    return [*images.CTR, "run", "--rm", *mounts, image, f"etcdutl-{os.urandom(4).hex()}", "etcdutl"]

@@ -1,6 +1,7 @@
 """A replica of the control plane: kubeadm's components with a member of etcd beside them."""
 
 import os
+from dataclasses import replace
 
 from quorate import tls
 from quorate.agent import status
@@ -28,6 +29,7 @@ from quorate.program import ProgramFailed, remove_drafts, run
 from quorate.restore import seed
 from quorate.roles.started import let_the_kubelet_start
 from quorate.settings import Settings
+from quorate.upgrade.duty import mark_as_new
 
 # The first thing there is of etcd on a replica.
 _CERTIFICATE = "/etc/kubernetes/pki/etcd/healthcheck-client.crt"
@@ -35,12 +37,15 @@ _CERTIFICATE = "/etc/kubernetes/pki/etcd/healthcheck-client.crt"
 
 def boot(settings: Settings):
     """Goes on from wherever this replica's data disk says that it is. Halt, ProgramFailed."""
+    # A replica starts at its kubelet's version. The agent upgrades its control plane afterwards.
+    settings = replace(settings, kubernetes_version=settings.kubelet_version or settings.kubernetes_version)
     order = seed.prepare(settings)
     identity = place_of_etcd(settings).claimed(settings)
     remove_drafts(manifest.MANIFESTS)
     if identity.phase == "member":
         _guard_member()
     else:
+        mark_as_new()
         api_options.follow(settings)
         packages.install(settings.kubernetes_version, endpoint_of(settings).PACKAGES)
         guard_metadata()

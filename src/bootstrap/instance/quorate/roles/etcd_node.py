@@ -21,7 +21,11 @@ from quorate.program import remove_drafts, run
 from quorate.restore import seed
 from quorate.roles.member import certificate_expiry, member_duties, upkeep_duties
 from quorate.roles.started import let_the_kubelet_start
-from quorate.settings import Settings
+from quorate.settings import Settings, current_settings
+from quorate.upgrade.duty import Upgrades
+from quorate.upgrade.etcd import EtcdMember
+from quorate.upgrade.kubelet import Kubelet
+from quorate.upgrade.obstacles import obstacle_duties
 
 # The first thing there is of etcd on a node.
 _CERTIFICATE = "/etc/kubernetes/pki/etcd/healthcheck-client.crt"
@@ -64,10 +68,13 @@ class Agent(Loop):
         self._backups = Backups(settings)
         self._defragmentation = Defragmentation()
         self._metrics = Metrics(self, settings.port)
+        self._upgrades = Upgrades(settings, [Kubelet(settings, has_node=False), EtcdMember(settings, is_stacked=False)])
         self._local: Etcd | None = None
         self._view = status.ABSENT
 
     def _observe(self):
+        if self._is_due("settings", 60) and self._try("settings", current_settings) not in (None, self._settings):
+            self._exit("the cluster's settings have changed")
         local = self._local = member_at("127.0.0.1") if os.path.exists(_CERTIFICATE) and is_etcd_settled() else None
         self._view = (self._try("etcd", lambda: status.look(local)) if local else None) or status.ABSENT
         return status.report(self._settings.name, self._view, drained=True, reached=False, accepts_endpoint=True, api_ready=False)
@@ -83,4 +90,6 @@ class Agent(Loop):
             certificate_expiry(lambda: local),
             self._backups.duty(local, view),
             *upkeep_duties(local, view, self._defragmentation, self.attributes),
+            self._upgrades.duty(),
+            *obstacle_duties(ready=False),
         ]

@@ -31,6 +31,11 @@ from quorate.metadata_guard import guard_metadata
 from quorate.metrics.server import Metrics
 from quorate.roles.loopback import Loopback
 from quorate.settings import Settings, current_settings
+from quorate.upgrade.control_plane import ControlPlane
+from quorate.upgrade.duty import Upgrades
+from quorate.upgrade.etcd import EtcdMember
+from quorate.upgrade.kubelet import Kubelet
+from quorate.upgrade.obstacles import obstacle_duties
 
 # In seconds.
 _NODES_EVERY = 20
@@ -68,6 +73,8 @@ class ServingLoop(Loop):
         self._there: tuple[Iterable[str], str | None] = ((), None)
         self._releases = Charts(lease, Helm(ADMIN))
         self._metrics = Metrics(self, settings.port)
+        member = [EtcdMember(settings, is_stacked=True)] if settings.etcd_version else []
+        self._upgrades = Upgrades(settings, [ControlPlane(settings), Kubelet(settings, has_node=True), *member])
 
     def _look(self):
         """Whether the replica is drained, and whether clients arrive. Ends the program where its settings have changed."""
@@ -147,6 +154,8 @@ class ServingLoop(Loop):
             Duty("loopback certificate", lambda: self._loopback.renew(_api(), self._announced), _LOOPBACK_EVERY, lambda: ready),
             Duty("mirrors", mirrors.follow, mirrors.FOLLOW_EVERY),
             self._metrics.duty(),
+            self._upgrades.duty(),
+            *obstacle_duties(ready),
         ]
 
     def _has(self, add_on: str):
@@ -194,5 +203,5 @@ def _api():
 
 def own_kubeadm(settings: Settings):
     """For a replica that has joined: kubeadm works only for versions that are about as old as itself."""
-    version = packages.kept(settings.kubernetes_version)
+    version = packages.kept(settings.kubelet_version or settings.kubernetes_version)
     return Kubeadm(replace(settings, kubernetes_version=version), "unused")

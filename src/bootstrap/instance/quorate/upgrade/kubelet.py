@@ -1,0 +1,45 @@
+"""The kubelet with kubeadm and kubectl, and on a replica all that kubeadm keeps in the cluster. Containers run on."""
+
+import urllib.request
+
+from quorate import tls
+from quorate.install import programs
+from quorate.kubeadm.configuration import ADMIN
+from quorate.program import answer, run
+from quorate.settings import Settings
+
+
+class Kubelet:
+    name = "kubelet"
+
+    def __init__(self, settings: Settings, has_node: bool) -> None:
+        """`has_node`: false on an etcd node, whose kubelet belongs to no cluster."""
+        self.wanted = settings.kubelet_version or settings.kubernetes_version
+        self._node = settings.name if has_node else None
+        self._restarted = False
+
+    def installed(self) -> str:
+        return answer("kubelet", "--version").split()[-1].removeprefix("v")
+
+    def prepare(self) -> None:
+        for program in programs.KUBERNETES:
+            programs.stage(program, self.wanted)
+
+    def advance(self) -> str | None:
+        if not self._restarted:
+            if self._node:
+                # Every other phase runs, so a cluster gets each release's migrations: configuration, RBAC, add-ons.
+                kubeadm = programs.stage("kubeadm", self.wanted)
+                answer(kubeadm, "upgrade", "apply", f"v{self.wanted}", "--skip-phases=preflight,control-plane")
+            programs.switch_to(self.wanted)
+            run("systemctl", "restart", "kubelet")
+            self._restarted = True
+        try:
+            urllib.request.urlopen("http://127.0.0.1:10248/healthz", timeout=3).close()
+        except OSError:
+            return f"kubelet {self.wanted} is not healthy"
+        if self._node is None:
+            return None
+        node = tls.api_client(ADMIN).call("GET", f"/api/v1/nodes/{self._node}")
+        found = node["status"]["nodeInfo"]["kubeletVersion"]
+        return None if found == f"v{self.wanted}" else f"the Node still says {found}"

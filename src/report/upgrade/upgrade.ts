@@ -1,0 +1,87 @@
+import { backupsOf } from "../../backup/state.ts";
+import { compareVersions, minorOf } from "../../cluster/releases/releases.ts";
+import { allInstances } from "../../topology/fleet.ts";
+import type { Instance, Topology } from "../../topology/topology.ts";
+import { controlPlaneVersion, effectiveVersion, isUpgrade, kubeletVersion } from "../../topology/upgrade/versions.ts";
+import type { Stake } from "../risk/kind.ts";
+
+/** A plan's change of version. */
+interface VersionChange {
+  /** For a headline, such as "upgrade Kubernetes from 1.36.3 to 1.37.3". */
+  readonly phrase: string;
+  readonly stake: Stake;
+}
+
+/** Returns what a plan does to the versions of Kubernetes and etcd, and whether there is a way back. */
+export function versionChanges(from: Topology, to: Topology): readonly VersionChange[] {
+  const backups = backupsOf(to) === undefined ? "The cluster has no backups" : "";
+  return [kubernetesChange(from, to), etcdChange(from, to)].flatMap((change) => {
+    if (change === undefined) return [];
+    const { does, phrase, wayBack, advice = "" } = change;
+    const text = [`${does}. ${wayBack ?? "There is no way back but a restore"}`, backups, advice];
+    return [
+      {
+        phrase,
+        stake: { kind: wayBack === undefined ? "noWayBack" : "upgrade", text: text.filter(Boolean).join(". ") },
+      },
+    ];
+  });
+}
+
+interface Change {
+  readonly phrase: string;
+  readonly does: string;
+  /** Absent: there is none. */
+  readonly wayBack?: string;
+  readonly advice?: string;
+}
+
+const revert = "Reverting this change goes back";
+
+function kubernetesChange({ replicas }: Topology, { replicas: [is] }: Topology): Change | undefined {
+  if (is === undefined) return undefined;
+  const was = replicas.find((each) => controlPlaneVersion(each) !== controlPlaneVersion(is));
+  const next = controlPlaneVersion(is);
+  if (was === undefined) {
+    const kubelet = kubeletVersion(is);
+    if (replicas.every((each) => kubeletVersion(each) === kubelet)) return undefined;
+    return {
+      phrase: `update the kubelets to ${kubelet}`,
+      does: `Updates the kubelets to ${kubelet}`,
+      wayBack: "The control plane stays as it is",
+    };
+  }
+  const way = `Kubernetes from ${controlPlaneVersion(was)} to ${next}`;
+  if (!isUpgrade(withoutEtcd(was), withoutEtcd(is)))
+    return { phrase: `roll back ${way}`, does: `Rolls back ${way}`, wayBack: "The data stays as it is" };
+  const upgrade = { phrase: `upgrade ${way}`, does: `Upgrades ${way}` };
+  if (minorOf(effectiveVersion(was)) === minorOf(effectiveVersion(is)))
+    return {
+      ...upgrade,
+      wayBack: revert,
+      ...(is.emulatedVersion && { advice: "Removing emulatedVersion later commits it, and upgrades the nodes" }),
+    };
+  if (was.emulatedVersion !== undefined)
+    return { phrase: `commit the upgrade to Kubernetes ${next}`, does: `Commits the upgrade to Kubernetes ${next}` };
+  return { ...upgrade, advice: `With emulatedVersion: ${was.kubernetesVersion}, it could be reverted` };
+}
+
+function etcdChange(from: Topology, to: Topology): Change | undefined {
+  const versions = (topology: Topology) => allInstances(topology).flatMap(({ etcdVersion }) => etcdVersion ?? []);
+  const [is] = new Set(versions(to));
+  const was = versions(from).find((version) => version !== is);
+  // Members that differ stay so, unless the file names a version.
+  if (is === undefined || was === undefined || versions(to).includes(was)) return undefined;
+  const way = `etcd from ${was} to ${is}`;
+  if (compareVersions(is, was) < 0)
+    return { phrase: `roll back ${way}`, does: `Rolls back ${way}`, wayBack: "The data stays as it is" };
+  return {
+    phrase: `upgrade ${way}`,
+    does: `Upgrades ${way}`,
+    ...(minorOf(is) === minorOf(was) && { wayBack: revert }),
+  };
+}
+
+function withoutEtcd({ etcdVersion: _, ...instance }: Instance): Instance {
+  return instance;
+}

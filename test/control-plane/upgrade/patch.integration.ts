@@ -1,0 +1,38 @@
+import { afterAll, describe, expect, test } from "@jest/globals";
+import { ensurePatchReleases, PATCH_RELEASES } from "../../../scripts/kubernetes/releases.ts";
+import { canMakeNamespaces } from "../../kit/local-cloud/namespace-cloud.ts";
+import { ControlPlaneLab, patience } from "../control-plane-lab.ts";
+import { flawless, historyFlaws } from "../history-flaws.ts";
+import { Upgrades } from "./upgrades.ts";
+
+// Without root there are no namespaces.
+(canMakeNamespaces ? describe : describe.skip)("a real control plane of one replica", () => {
+  let lab: ControlPlaneLab;
+  afterAll(() => lab?.close(), patience);
+
+  test(
+    "C8: takes a patch release, keeps etcd running, and loses no write",
+    async () => {
+      const [old, next] = PATCH_RELEASES;
+      lab = await ControlPlaneLab.open("namespaces", [], undefined, await ensurePatchReleases({ log: () => {} }));
+      const upgrades = new Upgrades(lab, { zones: "b", acceptOutage: true });
+      await lab.quorate("apply", await upgrades.write(old));
+      await lab.clients.start();
+      const etcd = await upgrades.on("life-b", "pgrep --exact etcd");
+      await upgrades.to(next);
+      expect(await upgrades.on("life-b", "pgrep --exact etcd")).toBe(etcd);
+      const configuration = await lab.clients.kubectl(
+        "get",
+        "configmap",
+        "kubeadm-config",
+        "--namespace=kube-system",
+        "--output=yaml",
+      );
+      expect(configuration).toContain(`kubernetesVersion: v${next}`);
+      expect(await lab.report("life-b")).toMatchObject({ upgradeWaitsFor: null, bootDiskFreeMiB: expect.any(Number) });
+      const present = await lab.clients.stop();
+      expect(await historyFlaws(lab.clients.history, present)).toEqual(flawless);
+    },
+    patience,
+  );
+});

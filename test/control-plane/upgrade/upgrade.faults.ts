@@ -1,0 +1,126 @@
+import { afterEach, describe, expect, test } from "@jest/globals";
+import { ensureNextReleases, ensurePatchReleases, type Releases } from "../../../scripts/kubernetes/releases.ts";
+import { debianImage } from "../../../scripts/machine-image/container-images.ts";
+import type { Wanted } from "../../kit/cluster/cluster-text.ts";
+import { backupBucket } from "../../kit/local-cloud/backups.ts";
+import { canMakeNamespaces } from "../../kit/local-cloud/namespace-cloud.ts";
+import { ControlPlaneLab, type Players, patience } from "../control-plane-lab.ts";
+import { flawless, historyFlaws } from "../history-flaws.ts";
+import { Informers } from "../informers/informers.ts";
+import { curl, fields, untilReady, webServer } from "../workloads/reach.ts";
+import { upgradeByHand } from "./by-hand.ts";
+import { Upgrades } from "./upgrades.ts";
+
+const options = { log: (line: string) => void process.stderr.write(`${line}\n`) };
+const [old, emulating, next, nextEtcd] = ["1.36.3", "1.37.3/1.36.3", "1.37.3", "1.37.3 etcd 3.7.5"];
+
+// Without root there are no namespaces.
+(canMakeNamespaces ? describe : describe.skip)("C8: real upgrades, while clients write, read and watch", () => {
+  let lab: ControlPlaneLab;
+  let informers: Informers | undefined;
+  afterEach(async () => {
+    informers?.kill();
+    await lab?.close();
+  }, patience);
+
+  async function create(players: Players, wanted: Wanted, version = old, releases?: Releases): Promise<Upgrades> {
+    lab = await ControlPlaneLab.open(players, [], undefined, releases ?? (await ensureNextReleases(options)));
+    const upgrades = new Upgrades(lab, wanted);
+    await lab.quorate("apply", await upgrades.write(version));
+    await lab.clients.start();
+    informers = await Informers.start(lab.clients, 2);
+    return upgrades;
+  }
+
+  async function expectNothingLost(): Promise<void> {
+    const present = await lab.clients.stop();
+    expect(await historyFlaws(lab.clients.history, present)).toEqual(flawless);
+    expect(await informers?.stop()).toMatchObject({ lost: [], stale: [] });
+  }
+
+  test(
+    "one replica: a binary that never starts, the way back, the commit and etcd",
+    async () => {
+      const upgrades = await create("namespaces", { zones: "b", acceptOutage: true });
+      // Its kubeadm works, and its images have no programs.
+      await upgrades.on("life-b", "cd /usr/local/lib/quorate/kubernetes; cp --no-dereference 1.37.3 1.37.4");
+      const broken = await lab.start("apply", await upgrades.write("1.37.4"), "--gate-timeout", "45").ended;
+      expect([broken.code, broken.stdout + broken.stderr]).toEqual([
+        1,
+        expect.stringMatching(/kube-apiserver\s+1\.37\.4\s+is\s+not\s+ready/),
+      ]);
+      for (const version of [old, emulating, old, emulating, next, nextEtcd]) await upgrades.to(version);
+      expect(await upgrades.etcdOn("life-b")).toBe("3.7.5");
+      await expectNothingLost();
+    },
+    2 * patience,
+  );
+
+  test(
+    "the result agrees with a cluster that `kubeadm upgrade` has upgraded",
+    async () => {
+      const wanted = { zones: "b", acceptOutage: true };
+      const ours = await create("namespaces", wanted);
+      await ours.to(next);
+      const result = await ours.configuration("life-b");
+      informers?.kill();
+      await lab.close();
+      const theirs = await create("namespaces", wanted);
+      await upgradeByHand(lab, "life-b", next, true);
+      expect(result).toEqual(await theirs.configuration("life-b"));
+    },
+    patience,
+  );
+
+  test(
+    "three replicas: a patch release, during which one is replaced",
+    async () => {
+      const upgrades = await create("namespaces", { zones: "bcd" }, "1.34.0", await ensurePatchReleases(options));
+      const told = lab.bench.barrier.hold("after", ({ path }) => path.includes("life-b/setMetadata"));
+      const killed = lab.start("apply", await upgrades.write("1.34.3"));
+      await killed.until("life-b is told", () => told.call);
+      await killed.kill();
+      told.cut();
+      expect(await upgrades.to("1.34.3", ["replace", "life-d"])).toEqual([]);
+      await expectNothingLost();
+    },
+    2 * patience,
+  );
+
+  test(
+    "external etcd: the way back, the commit and etcd",
+    async () => {
+      const upgrades = await create("namespaces", { zones: "bc", nodes: "bcd" });
+      for (const version of [emulating, old, emulating, next]) expect(await upgrades.to(version)).toEqual([]);
+      await upgrades.to(nextEtcd);
+      expect(await upgrades.etcdOn("life-etcd-d")).toBe("3.7.5");
+      await expectNothingLost();
+    },
+    2 * patience,
+  );
+
+  test(
+    "machines: three replicas with a worker and a deployment fail no request",
+    async () => {
+      const pools = { general: { size: 1, zones: ["europe-west1-b"] } };
+      const upgrades = await create("machines", { zones: "bcd", podNetwork: "flannel", pools, backupBucket });
+      await lab.clients.kubectl("create", "deployment", "web", `--image=${debianImage}`, "--", ...webServer);
+      for (const version of [emulating, old, emulating, next, nextEtcd]) {
+        expect(await upgrades.to(version)).toEqual([]);
+        await untilReady(lab, 1, "pods", "--selector=app=web");
+        const [pod = ""] = await fields(lab, "status.podIP", "pods", "--selector=app=web");
+        await lab.until(
+          "exec reaches the pod",
+          async () => (await lab.clients.kubectl("exec", "deployment/web", "--", ...curl, `http://${pod}:8080`)) !== "",
+        );
+        expect(await lab.clients.kubectl("logs", "deployment/web")).toContain("GET /");
+      }
+      expect(
+        await fields(lab, "spec.template.spec.containers[0].image", "daemonsets", "--namespace=kube-system"),
+      ).toContain("registry.k8s.io/kube-proxy:v1.37.3");
+      expect(await upgrades.etcdOn("life-d")).toBe("3.7.5");
+      await expectNothingLost();
+    },
+    4 * patience,
+  );
+});

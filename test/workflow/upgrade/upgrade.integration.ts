@@ -1,0 +1,88 @@
+import { readFile } from "node:fs/promises";
+import { join } from "node:path";
+import { afterAll, beforeAll, expect, test } from "@jest/globals";
+import { judgeJournal } from "../../kit/journal/journal-oracle.ts";
+import { backupBucket } from "../../kit/local-cloud/backups.ts";
+import { patience, Workbench } from "../../kit/run/workbench.ts";
+
+const wanted = {
+  zones: "bcd",
+  backupBucket,
+  podNetwork: "flannel",
+  pools: { web: { size: 1, zones: ["europe-west1-b"] } },
+} as const;
+const apply = (seconds = "60") => ["apply", "cluster.yaml", "--yes", "--gate-timeout", seconds];
+let bench: Workbench;
+
+beforeAll(async () => {
+  bench = await Workbench.open();
+  await bench.apply(wanted);
+}, patience);
+afterAll(() => bench.close());
+
+const upgrade = (...words: readonly string[]) => bench.quorate(["upgrade", "cluster.yaml", ...words]);
+const file = () => readFile(join(bench.directory, "cluster.yaml"), "utf8");
+const running = () =>
+  [..."bcd"].map((zone) => JSON.parse(bench.cloud.guestAttributes(`life-${zone}`)["quorate/status"] ?? "").versions);
+
+test(
+  "C8: a release that cannot be downloaded stops at the first replica, however often it is applied, and can be reverted",
+  async () => {
+    await bench.write({ ...wanted, kubernetesVersion: "1.37.99" });
+    for (const _ of ["first", "again"]) {
+      const { code, stdout, stderr } = await bench.quorate(apply("3"));
+      expect([code, stdout + stderr]).toEqual([
+        1,
+        expect.stringMatching(/life-b\s+does\s+not\s+run\s+1\.37\.99\s+yet\s+\(1\.37\.99\s+cannot/),
+      ]);
+    }
+    const { stdout } = await bench.quorate(["status", "cluster.yaml"]);
+    expect(stdout).toMatch(/1\.37\.99\s+cannot\s+be\s+downloaded/);
+    await bench.apply(wanted);
+    expect(running()).toMatchObject(Array(3).fill({ controlPlane: "1.36.3" }));
+  },
+  patience,
+);
+
+test(
+  "`quorate upgrade` asks the cluster, and leaves the file alone if it refuses",
+  async () => {
+    const before = await file();
+    expect(await upgrade("1.35")).toMatchObject({ code: 1, stderr: expect.stringContaining("Q051") });
+    expect(await upgrade("1.37", "--dry-run")).toMatchObject({
+      code: 0,
+      stdout: expect.stringContaining("+  emulatedVersion: 1.36.3"),
+    });
+    expect(await file()).toBe(before);
+    expect(await upgrade("1.37", "--commit")).toMatchObject({
+      code: 0,
+      stdout: expect.stringMatching(/no way back.*reports nothing/s),
+    });
+  },
+  patience,
+);
+
+test(
+  "R11: killed after every change of metadata, the upgrade continues to its end",
+  async () => {
+    const { mark } = bench;
+    const killed: string[] = [];
+    while (killed.length < 20) {
+      const held = bench.barrier.hold("after", ({ path }) => path.includes("setMetadata"));
+      const run = bench.start(apply());
+      const call = await run.until("a call is held", () => held.call).catch(() => undefined);
+      if (call !== undefined) await run.kill();
+      held.cut();
+      if (call === undefined) {
+        expect(await run.ended).toMatchObject({ code: 0 });
+        break;
+      }
+      killed.push(/life-\w/.exec(call.path)?.[0] ?? "");
+    }
+    expect(killed.slice(0, 6)).toEqual([..."bcdbcd"].map((zone) => `life-${zone}`));
+    expect(running()).toEqual(Array(3).fill({ controlPlane: "1.37.3", kubelet: "1.37.3", etcd: "3.6.16" }));
+    expect(judgeJournal(bench.journal(mark))).toEqual([]);
+    expect(await bench.quorate(["plan", "cluster.yaml", "--verify", "--detailed-exitcode"])).toMatchObject({ code: 0 });
+  },
+  2 * patience,
+);
