@@ -43,6 +43,15 @@ export const commandHelp: Readonly<Record<string, CommandHelp>> = {
       ["remove clusters/prod.yaml d", "removes every replica in zone d"],
     ],
   },
+  upgrade: {
+    group: write,
+    summary: "Write a newer version into a cluster file",
+    examples: [
+      ["upgrade clusters/prod.yaml 1.37", "the newest known 1.37, which emulates 1.36 for now"],
+      ["upgrade clusters/prod.yaml --commit", "ends the emulation"],
+      ["upgrade clusters/prod.yaml 3.7.5 --etcd", "changes etcd's version"],
+    ],
+  },
   validate: {
     group: write,
     summary: "Check cluster files",

@@ -40,6 +40,8 @@ describe("each section has a remedy, and an example that draws its code", () => 
     if (code === "Q141" || code === "Q142") return;
     // A live cluster; too long for a page.
     if (code >= "Q150" && code <= "Q152") return;
+    // Only an upgrade of a live cluster draws these.
+    if (code >= "Q184" && code <= "Q186") return;
     // Only an unreachable zone draws these.
     if (code === "Q155" || code === "Q156") return;
     // Only a rehearsal draws these.
