@@ -47,6 +47,8 @@ const keys: Readonly<Record<string, string>> = {
   "spec.project": "spec: { project: acme-test }",
   "spec.region": "spec: { region: europe-west4, controlPlane: { replicas: [{ zone: europe-west4-b }] } }",
   "spec.kubernetesVersion": "spec: { kubernetesVersion: 1.36.2 }",
+  "spec.emulatedVersion": "spec: { emulatedVersion: 1.35.2 }",
+  "spec.etcd.version": "spec: { etcd: { version: 3.7.5 } }",
   "spec.image": "spec: { image: debian-cloud/debian-13 }",
   "spec.deletionProtection": "spec: { deletionProtection: false }",
   "spec.network.name": "spec: { network: { name: acme, subnetwork: default } }",

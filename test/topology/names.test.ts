@@ -119,6 +119,8 @@ test("names on GCE and keys of metadata stay the same for ever", () => {
     osLogin: "enable-oslogin",
     dns: "VmDnsSetting",
     kubernetesVersion: "quorate-kubernetes-version",
+    emulatedVersion: "quorate-emulated-version",
+    kubeletVersion: "quorate-kubelet-version",
     etcdVersion: "quorate-etcd-version",
     etcdServers: "quorate-etcd-servers",
     apiServer: "quorate-api-server",
