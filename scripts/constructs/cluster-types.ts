@@ -46,7 +46,7 @@ type Filled<T> = T extends readonly (infer E)[]
 
 /** Keys that stay absent where the file leaves them out. */
 type WithoutDefault =
-  | ("size" | "autoscale" | "serviceAccount" | "rollout" | "emulatedVersion")
+  | ("size" | "autoscale" | "serviceAccount" | "rollout" | "emulatedVersion" | "version")
   | ("monitoring" | "backup" | "volumeSnapshots" | "acceptDowngradeFrom" | "mirrors" | "packages" | "images" | "checksums")
   | ("apiServer" | "groupsClaim" | "certificateAuthority" | "webhook")
   | ("users" | "userGroups" | "verbs" | "namespaces" | "nonResourceURLs" | "group" | "resources" | "resourceNames");

@@ -2,7 +2,7 @@ import type { DetailedStep } from "../../plan/plan.ts";
 import { traits } from "../../plan/step.ts";
 import { sameTopology } from "../../topology/equal.ts";
 import { allInstances, type Fleet, fleetsOf, fleetWith } from "../../topology/fleet.ts";
-import type { Instance, Topology } from "../../topology/topology.ts";
+import type { Instance, Pool, Topology } from "../../topology/topology.ts";
 import { groupBy } from "../group-by.ts";
 import { versionChanges } from "../upgrade/upgrade.ts";
 import { counted } from "./count-phrase.ts";
@@ -17,15 +17,22 @@ const mostTitles = 2;
 export function transitionPhrase(from: Topology, to: Topology, steps: readonly DetailedStep[]): string {
   const shapes = fleetsOf(to).flatMap((fleet) => shapePhrase(fleet, from, to));
   const agents = steps.some((step) => traits(step).updatesAgent) ? ["update the agent"] : [];
+  const versions = versionChanges(from, to).map(({ phrase }) => phrase);
+  const isUpgraded = ({ kubernetesVersion }: Pool) =>
+    to.pools?.every((pool) => pool.kubernetesVersion !== kubernetesVersion);
+  const replacesPools = from.pools?.every(isUpgraded) === true;
   const replicas = [
-    ...versionChanges(from, to).map(({ phrase }) => phrase),
+    ...versions,
+    ...(replacesPools ? ["replace the pools"] : []),
     ...shapes,
     ...replacements(from, to, replacedNames(steps)),
     ...restartPhrases(to, steps),
     ...agents,
     ...(steps.some((step) => traits(step).defragments) ? ["defragment etcd"] : []),
   ];
-  const others = steps.filter((step) => traits(step).inHeadline && !onlyWithdrawsAccess(step));
+  const others = steps.filter(
+    (step) => traits(step).inHeadline && !onlyWithdrawsAccess(step) && !(replacesPools && step.kind.endsWith("-pool")),
+  );
   const titled = replicas.length === 0 && others.length === 0 ? steps : others;
   const titles = [...new Set(titled.map(({ title }) => lowerFirst(title)))];
   const more = titles.length - mostTitles;

@@ -14,17 +14,12 @@ interface VersionChange {
 
 /** Returns what a plan does to the versions of Kubernetes and etcd, and whether there is a way back. */
 export function versionChanges(from: Topology, to: Topology): readonly VersionChange[] {
-  const backups = backupsOf(to) === undefined ? "The cluster has no backups" : "";
   return [kubernetesChange(from, to), etcdChange(from, to)].flatMap((change) => {
     if (change === undefined) return [];
-    const { does, phrase, wayBack, advice = "" } = change;
-    const text = [`${does}. ${wayBack ?? "There is no way back but a restore"}`, backups, advice];
-    return [
-      {
-        phrase,
-        stake: { kind: wayBack === undefined ? "noWayBack" : "upgrade", text: text.filter(Boolean).join(". ") },
-      },
-    ];
+    const { phrase, does, wayBack, advice } = change;
+    const notes = [wayBack, backupsOf(to) === undefined && "the cluster has no backups", advice].filter(Boolean);
+    const text = `${does}${wayBack ? "" : ", with no way back but a restore"}${notes.length > 0 ? `: ${notes.join("; ")}` : ""}`;
+    return [{ phrase, stake: { kind: wayBack ? "upgrade" : "noWayBack", text } }];
   });
 }
 
@@ -36,7 +31,7 @@ interface Change {
   readonly advice?: string;
 }
 
-const revert = "Reverting this change goes back";
+const revert = "reverting this change rolls it back";
 
 function kubernetesChange({ replicas }: Topology, { replicas: [is] }: Topology): Change | undefined {
   if (is === undefined) return undefined;
@@ -48,22 +43,22 @@ function kubernetesChange({ replicas }: Topology, { replicas: [is] }: Topology):
     return {
       phrase: `update the kubelets to ${kubelet}`,
       does: `Updates the kubelets to ${kubelet}`,
-      wayBack: "The control plane stays as it is",
+      wayBack: "the control planes stay as they are",
     };
   }
   const way = `Kubernetes from ${controlPlaneVersion(was)} to ${next}`;
   if (!isUpgrade(withoutEtcd(was), withoutEtcd(is)))
-    return { phrase: `roll back ${way}`, does: `Rolls back ${way}`, wayBack: "The data stays as it is" };
+    return { phrase: `roll back ${way}`, does: `Rolls back ${way}`, wayBack: "no data is lost" };
   const upgrade = { phrase: `upgrade ${way}`, does: `Upgrades ${way}` };
   if (minorOf(effectiveVersion(was)) === minorOf(effectiveVersion(is)))
     return {
       ...upgrade,
       wayBack: revert,
-      ...(is.emulatedVersion && { advice: "Removing emulatedVersion later commits it, and upgrades the nodes" }),
+      ...(is.emulatedVersion && { advice: "removing emulatedVersion later commits it and upgrades the nodes" }),
     };
   if (was.emulatedVersion !== undefined)
     return { phrase: `commit the upgrade to Kubernetes ${next}`, does: `Commits the upgrade to Kubernetes ${next}` };
-  return { ...upgrade, advice: `With emulatedVersion: ${was.kubernetesVersion}, it could be reverted` };
+  return { ...upgrade, advice: `with emulatedVersion ${was.kubernetesVersion} it could be reverted` };
 }
 
 function etcdChange(from: Topology, to: Topology): Change | undefined {
@@ -74,7 +69,7 @@ function etcdChange(from: Topology, to: Topology): Change | undefined {
   if (is === undefined || was === undefined || versions(to).includes(was)) return undefined;
   const way = `etcd from ${was} to ${is}`;
   if (compareVersions(is, was) < 0)
-    return { phrase: `roll back ${way}`, does: `Rolls back ${way}`, wayBack: "The data stays as it is" };
+    return { phrase: `roll back ${way}`, does: `Rolls back ${way}`, wayBack: "no data is lost" };
   return {
     phrase: `upgrade ${way}`,
     does: `Upgrades ${way}`,

@@ -101,30 +101,27 @@ describe("R18: the verdict says whether there is a way back", () => {
       "1.36.3",
       "1.36.8",
       "caution",
-      "Upgrades Kubernetes from 1.36.3 to 1.36.8. Reverting this change goes back. The cluster has no backups",
+      "Upgrades Kubernetes from 1.36.3 to 1.36.8: reverting this change rolls it back; the cluster has no backups",
     ],
     [
       "1.36.3",
       "1.37.3",
       "danger",
-      "There is no way back but a restore. The cluster has no backups. With emulatedVersion: 1.36.3, it could be reverted",
+      "with no way back but a restore: the cluster has no backups; with emulatedVersion 1.36.3 it could be reverted",
     ],
-    ["1.36.3", "1.37.3/1.36.3", "caution", "to 1.37.3 emulating 1.36. Reverting this change goes back"],
-    [
-      "1.37.3/1.36.3",
-      "1.37.3",
-      "danger",
-      "Commits the upgrade to Kubernetes 1.37.3. There is no way back but a restore",
-    ],
+    ["1.36.3", "1.37.3/1.36.3", "caution", "to 1.37.3 emulating 1.36: reverting this change rolls it back"],
+    ["1.37.3/1.36.3", "1.37.3", "danger", "Commits the upgrade to Kubernetes 1.37.3, with no way back but a restore"],
     ["1.37.3/1.36.3", "1.36.3", "caution", "Rolls back Kubernetes from 1.37.3 emulating 1.36 to 1.36.3"],
-    ["1.36.3", "1.36.3 etcd 3.7.5", "danger", "Upgrades etcd from 3.6.16 to 3.7.5. There is no way back but a restore"],
-    ["1.36.3", "1.36.3 etcd 3.6.18", "caution", "Reverting this change goes back"],
+    ["1.36.3", "1.36.3 etcd 3.7.5", "danger", "Upgrades etcd from 3.6.16 to 3.7.5, with no way back but a restore"],
+    ["1.36.3", "1.36.3 etcd 3.6.18", "caution", "reverting this change rolls it back"],
   ])("%s → %s", (from, to, level, text) => {
     expect(verdictOf(plan(from, to))).toMatchObject({ level, text: expect.stringContaining(text) });
   });
 
   test("in the headline too", () => {
-    expect(headlineOf(plan("1.36.3", "1.37.3"))).toBe("upgrade Kubernetes from 1.36.3 to 1.37.3, with no way back");
+    expect(headlineOf(plan("1.36.3", "1.37.3", whole))).toBe(
+      "upgrade Kubernetes from 1.36.3 to 1.37.3; replace the pools; update cloud-controller-manager, with no way back",
+    );
   });
 });
 
