@@ -73,5 +73,9 @@ if [ ! -e "$disk/booted" ]; then
   ln -sfn /opt/quorate-lab/lab/units/kubelet.service "$disk/units/multi-user.target.wants/kubelet.service"
 fi
 write_settings "$host" "$disk"
+# The preflight of kubeadm 1.34 cannot be told to do without a container runtime.
+if compgen -G "$kubernetes/releases/1.34.*" >/dev/null; then
+  sed -i 's/_FLAGS="/&--skip-phases=preflight /' etc/default/quorate
+fi
 enter_root
 become /usr/bin/python3 -u /opt/quorate-lab/lab/instance/init.py
