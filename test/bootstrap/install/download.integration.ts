@@ -82,6 +82,29 @@ test("the cluster file's checksum admits an own build, and an unpinned version t
   expect(await download(["1.36.3", { checksums }], ["1.36.90"], ["1.36.94"])).toEqual(Array(3).fill("program"));
 });
 
+test("an upgrade stages a verified program, replaces nothing, and leaves no file of a refused one", async () => {
+  const staging = `
+import os
+from quorate.install import download, programs
+from quorate.install.mirrors import Mirrors
+download.say = lambda _: None
+programs.answer = lambda *_: "v1.36.3"
+def answer(folder, mirrors, version):
+    programs._STAGED, programs.follow = folder, lambda: Mirrors(**mirrors)
+    try:
+        return programs.stage("kubeadm", version)
+    except OSError:
+        return os.listdir(folder)`;
+  const staged = join(folder, "staged");
+  expect(
+    await ask(
+      staging,
+      ["1.36.90", "1.36.91", "1.36.3"].map((version) => [staged, mirrors, version]),
+    ),
+  ).toEqual([join(staged, "1.36.90/kubeadm"), ["1.36.90"], "/usr/bin/kubeadm"]);
+  expect(readFileSync(join(staged, "1.36.90/kubeadm"), "utf8")).toBe("program");
+});
+
 test("nothing is taken without a checksum, over plain HTTP, in part or from a server of an unknown CA", async () => {
   const unknownCa = ["1.36.90", { certificate_authority: "" }] as const;
   expect(await download(["1.36.92"], ["1.36.99"], ["1.36.93"], ["1.36.95"], unknownCa)).toEqual([

@@ -5,6 +5,21 @@ import { ControlPlaneLab, patience } from "../control-plane-lab.ts";
 import { flawless, historyFlaws } from "../history-flaws.ts";
 import { Upgrades } from "./upgrades.ts";
 
+/** It fails closed by default, and matches no request. */
+const webhook = {
+  apiVersion: "admissionregistration.k8s.io/v1",
+  kind: "ValidatingWebhookConfiguration",
+  metadata: { name: "policy" },
+  webhooks: [
+    {
+      name: "policy.example.com",
+      clientConfig: { url: "https://127.0.0.1:1" },
+      admissionReviewVersions: ["v1"],
+      sideEffects: "None",
+    },
+  ],
+};
+
 // Without root there are no namespaces.
 (canMakeNamespaces ? describe : describe.skip)("a real control plane of one replica", () => {
   let lab: ControlPlaneLab;
@@ -18,6 +33,7 @@ import { Upgrades } from "./upgrades.ts";
       const upgrades = new Upgrades(lab, { zones: "b", acceptOutage: true });
       await lab.quorate("apply", await upgrades.write(old));
       await lab.clients.start();
+      await lab.clients.apply([webhook]);
       const etcd = await upgrades.on("life-b", "pgrep --exact etcd");
       await upgrades.to(next);
       expect(await upgrades.on("life-b", "pgrep --exact etcd")).toBe(etcd);
@@ -29,7 +45,9 @@ import { Upgrades } from "./upgrades.ts";
         "--output=yaml",
       );
       expect(configuration).toContain(`kubernetesVersion: v${next}`);
-      expect(await lab.report("life-b")).toMatchObject({ upgradeWaitsFor: null, bootDiskFreeMiB: expect.any(Number) });
+      await lab.until("the webhook is reported", async () =>
+        JSON.stringify((await lab.report("life-b"))["obstacles"]).includes('"webhooks":["policy"]'),
+      );
       const present = await lab.clients.stop();
       expect(await historyFlaws(lab.clients.history, present)).toEqual(flawless);
     },
