@@ -20,7 +20,7 @@ const found = (pattern: RegExp) =>
 
 describe("action.yml, the code and docs/action.md tell of the same inputs and outputs", () => {
   test("every input that is read is described, and every one described is read", () => {
-    expect(found(/\b(?:getInput|getMultilineInput|flag|seconds)\(\s*"([a-z0-9-]+)"/g)).toEqual(
+    expect(found(/\b(?:getInput|getMultilineInput|flag|whole)\(\s*"([a-z0-9-]+)"/g)).toEqual(
       Object.keys(metadata.inputs).sort(),
     );
   });

@@ -22,7 +22,7 @@ test("C3: Flannel gives pods the file's range", () => {
 });
 
 test("images of add-ons are pinned by their digests", () => {
-  const all = ["1.34.0", "1.35.0", "1.36.0"].map((version) => manifests("flannel", version)).join();
+  const all = ["1.34.0", "1.35.0", "1.36.0", "1.37.0"].map((version) => manifests("flannel", version)).join();
   const images = [...all.matchAll(/"image": "([^"]+)"/g)].map(([, image]) => image);
   expect(new Set(images)).toEqual(new Set(addOnImages));
   for (const image of images) expect(image).toMatch(/^[\w./-]+:v[\w.-]+@sha256:[0-9a-f]{64}$/);

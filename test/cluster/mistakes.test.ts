@@ -61,7 +61,7 @@ const shapeMistakes: Row[] = [
     "topology: external\n    nodes: [{zone: europe-west1-b}, {zone: europe-west1-c}]",
     "Q097 27:12",
   ],
-  ["a choice of etcd's version (C8)", "topology: stacked", "version: 3.7.3", "Q014 26:5"],
+  ["an etcd that is too old", "topology: stacked", "version: 3.5.32", "Q181 26:14"],
   ["external IPs", "managedNat", "externalIps", "Q014 14:13"],
   ["a Shared VPC", "name: default", "hostProject: acme-net", "Q014 11:5"],
   ["an image that nobody has tried", "deletionProtection: true", "image: debian-cloud/debian-11", "Q013 9:10"],
