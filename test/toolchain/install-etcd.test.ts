@@ -6,9 +6,11 @@ import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, test } from "@jest/globals";
-import { pinnedEtcd, provideEtcd } from "../../src/adapters/toolchain/install-etcd.ts";
+import { etcdReleaseFor, provideEtcd } from "../../src/adapters/toolchain/install-etcd.ts";
+import { oldestEtcdPatches } from "../../src/cluster/releases/releases.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "quorate-etcd-mirror-"));
+const pinnedEtcd = etcdReleaseFor("3.6.16");
 const name = `etcd-v${pinnedEtcd.version}-linux-amd64`;
 const options = { archives: join(folder, "archives"), programs: join(folder, "programs"), log: () => {} };
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -24,7 +26,7 @@ afterAll(() => rmSync(folder, { recursive: true }));
     await new Promise<void>((done) => mirror.listen(0, "127.0.0.1", done));
     const env = { QUORATE_ETCD_MIRROR: `http://127.0.0.1:${(mirror.address() as AddressInfo).port}` };
     try {
-      await expect(provideEtcd(env, options)).rejects.toMatchObject({ code: "wrong-checksum" });
+      await expect(provideEtcd(env, options, pinnedEtcd)).rejects.toMatchObject({ code: "wrong-checksum" });
       expect(readdirSync(options.programs)).toEqual([]);
       const sums = [createHash("sha256").update(archive).digest("hex")];
       expect(readdirSync(await provideEtcd(env, options, { ...pinnedEtcd, sums }))).toEqual([
@@ -40,5 +42,11 @@ afterAll(() => rmSync(folder, { recursive: true }));
 );
 
 test("C4: a folder in QUORATE_ETCD that lacks a program is refused", async () => {
-  await expect(provideEtcd({ QUORATE_ETCD: folder }, options)).rejects.toMatchObject({ code: "missing-program" });
+  await expect(provideEtcd({ QUORATE_ETCD: folder }, options, pinnedEtcd)).rejects.toMatchObject({
+    code: "missing-program",
+  });
+});
+
+test.each(Object.keys(oldestEtcdPatches))("C4: a backup of etcd 3.%s is drilled with that minor", (minor) => {
+  expect(etcdReleaseFor(`3.${minor}.20`).version).toMatch(new RegExp(`^3\\.${minor}\\.`));
 });

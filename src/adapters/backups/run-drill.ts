@@ -9,7 +9,7 @@ import { drill } from "../../workflow/backups/drill.ts";
 import { cloudName } from "../cloud-name.ts";
 import { ClusterAccess } from "../cluster-access.ts";
 import { systemClock } from "../system.ts";
-import { provideEtcd } from "../toolchain/install-etcd.ts";
+import { etcdReleaseFor, provideEtcd } from "../toolchain/install-etcd.ts";
 import { scratchEtcd } from "./scratch-etcd.ts";
 
 export interface DrillRun {
@@ -29,7 +29,8 @@ export async function runDrill(spec: ClusterSpec, { env, archives, id, signal, l
     return await drill({
       ...{ settings, id, folder, clock: systemClock, maySimulate: cloudName(env).isLocal },
       store: new ClusterAccess(env, folder).backups(spec, signal),
-      etcd: async () => scratchEtcd(await provideEtcd(env, { archives, programs: folder, log }), signal),
+      etcd: async (version) =>
+        scratchEtcd(await provideEtcd(env, { archives, programs: folder, log }, etcdReleaseFor(version)), signal),
     });
   } finally {
     await rm(folder, { recursive: true, force: true });

@@ -1,14 +1,20 @@
 import { execFileSync } from "node:child_process";
 import { existsSync } from "node:fs";
 import { join, resolve } from "node:path";
+import { minorOf } from "../../cluster/releases/releases.ts";
 import { InstallError } from "./install-error.ts";
 import { type InstallOptions, obtainArchive, type Release } from "./install-terraform.ts";
 
-/** The release that drills use, with the sum of its archive for Linux on amd64. */
-export const pinnedEtcd: Release = {
-  version: "3.6.16",
-  sums: ["c8c0d96d8292ef085deabbf735e9561d3d396768e4d606df005aa25964f21911"],
-};
+/** The releases that drills use, one for each minor, with the sum of its archive for Linux on amd64. */
+const pinned = [
+  { version: "3.6.16", sums: ["c8c0d96d8292ef085deabbf735e9561d3d396768e4d606df005aa25964f21911"] },
+  { version: "3.7.3", sums: ["5dfa9cc3b3ce3b4b491fbcc2057d3daa166bcc6676f743fcd20f8e5760cb9775"] },
+] as const;
+
+/** Returns the release that reads the snapshots of this version: etcd cannot open the data of a newer minor. */
+export function etcdReleaseFor(version: string): Release {
+  return pinned.findLast((release) => minorOf(release.version) <= minorOf(version)) ?? pinned[0];
+}
 
 const official = "https://github.com/etcd-io/etcd/releases/download";
 const programs = ["etcd", "etcdctl", "etcdutl"];
@@ -21,7 +27,7 @@ const useOwn = "Set QUORATE_ETCD to a folder with etcd, etcdctl and etcdutl";
 export async function provideEtcd(
   env: NodeJS.ProcessEnv,
   options: InstallOptions,
-  { version, sums }: Release = pinnedEtcd,
+  { version, sums }: Release,
 ): Promise<string> {
   const own = env["QUORATE_ETCD"];
   if (own) {

@@ -20,8 +20,8 @@ export interface DrillOptions {
   readonly id?: string | undefined;
   /** An empty folder that only this user can read. */
   readonly folder: string;
-  /** Provides etcd. The time that this takes does not count. */
-  readonly etcd: () => Promise<ReadSnapshot>;
+  /** Provides an etcd that reads this version's data. The time that this takes does not count. */
+  readonly etcd: (version: string) => Promise<ReadSnapshot>;
   /** True on a local cloud, whose simulated instances upload no databases. */
   readonly maySimulate: boolean;
   readonly clock: Clock;
@@ -45,7 +45,7 @@ export async function drill(options: DrillOptions): Promise<DrillResult> {
   const downloadMs = clock.now() - started;
   if (options.maySimulate && start?.startsWith('{"simulated":true'))
     return { backup, ageSeconds, seconds: downloadMs / 1000, objects: null };
-  const read = await options.etcd();
+  const read = await options.etcd(backup.etcdVersion);
   const provided = clock.now();
   const restored = await read(path, backup.revision);
   if ("refused" in restored)

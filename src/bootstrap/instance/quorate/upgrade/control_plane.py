@@ -9,7 +9,7 @@ from contextlib import suppress
 
 from quorate import tls
 from quorate.etcd.manifest import MANIFESTS
-from quorate.install import images, programs
+from quorate.install import images, packages, programs
 from quorate.kubeadm import away
 from quorate.kubeadm.configuration import ADMIN, REPLICA_PATCHES, init_documents
 from quorate.program import answer, read_existing, write_file
@@ -35,6 +35,10 @@ class ControlPlane:
         return ", ".join(sorted({_installed(program) for program in (_API_SERVER, *_CLIENTS)}))
 
     def prepare(self) -> None:
+        # Plans refuse this too, but plain Terraform can write any version (R15).
+        node = packages.installed() or self.wanted
+        if number(self.wanted)[1] - number(node)[1] not in (0, 1):
+            raise ValueError(f"{self.wanted} cannot follow {node}")
         with tempfile.TemporaryDirectory() as folder:
             self._rendered = _render(self._settings, _cluster_configuration(), folder)
         for manifest in self._rendered.values():
