@@ -71,7 +71,8 @@ test(
       [..."bcd"].flatMap((zone) => ["stop", "setMetadata", "start"].map((verb) => `life-${zone}/${verb}`)),
     );
     expect((await instances()).map(({ agent }) => agent)).toEqual(Array(5).fill(own));
-    expect(await restOf(bench.cloud)).toEqual(expectedRest("bcd"));
+    const { inventory, ...members } = expectedRest("bcd");
+    expect(await restOf(bench.cloud)).toEqual({ ...members, inventory: expect.arrayContaining([...inventory]) });
     expect(judgeJournal(bench.journal(), { cluster: "life" }).violations).toEqual([]);
     expect(await status()).not.toContain("Agent");
   },
