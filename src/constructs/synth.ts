@@ -71,11 +71,30 @@ export function synth(
   topology: Topology | null,
   created: readonly string[] = [],
 ): TerraformJson {
-  return isolatedSynth(() => {
-    const surroundings = newStack(settings, null).toTerraform() as TerraformJson;
-    if (topology === null) return surroundings;
-    return { ...surroundings, ...contentsOf(newStack(settings, topology, created)) };
-  });
+  const surroundings = surroundingsOf(settings);
+  if (topology === null) return surroundings;
+  return { ...surroundings, ...isolatedSynth(() => contentsOf(newStack(settings, topology, created))) };
+}
+
+/** The JSON text of an empty stack for each kind of backend, with a setting's name between `@` in place of its value. */
+const emptyStacks = new Map<Backend["kind"], string>();
+
+/** Returns the configuration of a stack without resources. Synthesizing it for each cluster would take a fifth of the time. */
+function surroundingsOf({ backend, ...settings }: StackSettings): TerraformJson {
+  let text = emptyStacks.get(backend.kind);
+  if (text === undefined) {
+    const blank: StackSettings = {
+      name: "@name@",
+      project: "@project@",
+      region: "@region@",
+      googleProviderVersion: "@googleProviderVersion@",
+      backend: backend.kind === "gcs" ? { kind: "gcs", bucket: "@bucket@" } : backend,
+    };
+    text = JSON.stringify(isolatedSynth(() => newStack(blank, null).toTerraform()));
+    emptyStacks.set(backend.kind, text);
+  }
+  const values: Readonly<Record<string, string>> = { ...settings, ...backend };
+  return JSON.parse(text.replace(/@(\w+)@/g, (_, key: string) => JSON.stringify(values[key]).slice(1, -1)));
 }
 
 /**

@@ -26,11 +26,9 @@ export function contentsOf(stack: TerraformStack): StackContents {
     const resource = element as unknown as Synthesizable;
     if (Object.keys(resource.rawOverrides).length > 0)
       return element.toTerraform().resource[element.terraformResourceType][element.friendlyUniqueId];
-    return {
-      ...resource.synthesizeAttributes(),
-      ...inSnakeCase(element.terraformMetaArguments),
+    return Object.assign(resource.synthesizeAttributes(), inSnakeCase(element.terraformMetaArguments), {
       "//": resource.constructNodeMetadata,
-    };
+    });
   });
 }
 
