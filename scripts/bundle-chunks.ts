@@ -23,7 +23,7 @@ export async function bundleChunks(entry: string, options: BuildOptions): Promis
       target: "node20",
       supported: { "dynamic-import": false },
     });
-    return `${chunkMark}./${basename(path)}\n(function (module, require, __dirname) {${code}});`;
+    return `${chunkMark}./${basename(path)}\n(function (module, require, __dirname) {${code}});\n`;
   });
   // esbuild leaves other characters in regular expressions, and a single one makes V8 hold the whole source in two bytes each.
   const escaped = (letter: string) => `\\u${letter.charCodeAt(0).toString(16).padStart(4, "0")}`;

@@ -7,6 +7,7 @@ import { locator, type Source, sourceOf } from "../cluster/yaml/source.ts";
 import { sharedState } from "../propose/pair-files.ts";
 import { NameHolders } from "../propose/shared-names.ts";
 import { type Found, findFiles, findIn, findNamed } from "./find-files.ts";
+import { collectGarbageEarly } from "./memory/gc-flags.ts";
 import { readText } from "./read-text.ts";
 
 /** Where cluster files are looked for when none is named. */
@@ -29,7 +30,7 @@ export interface ClusterFile {
  */
 export async function readClusterFiles(paths: readonly string[]): Promise<ClusterFile[]> {
   return refuseSameNames(
-    refuseSameState(await readFound(await (paths.length > 0 ? findFiles(paths) : findIn(defaultFolder)))),
+    refuseSameState(readFound(await (paths.length > 0 ? findFiles(paths) : findIn(defaultFolder)))),
   );
 }
 
@@ -38,13 +39,10 @@ export async function readClusterFile(path: string): Promise<ClusterFile> {
   return readOne(await findNamed(path));
 }
 
-/** Reads files that were found, a few at a time. What has happened to them since is a diagnostic like any other. */
-export async function readFound(found: readonly Found[]): Promise<ClusterFile[]> {
-  const files: ClusterFile[] = [];
-  for (let at = 0; at < found.length; at += atOnce) {
-    files.push(...(await Promise.all(found.slice(at, at + atOnce).map(readOne))));
-  }
-  return files;
+/** Reads files that were found. What has happened to them since is a diagnostic like any other. */
+export function readFound(found: readonly Found[]): ClusterFile[] {
+  collectGarbageEarly(found.length);
+  return found.map(readOne);
 }
 
 /** A cluster file of this text; `file` is only its name. */
@@ -88,13 +86,11 @@ export function specOf({ spec, diagnostics, file }: ClusterFile): ClusterSpec {
   return spec;
 }
 
-const atOnce = 16;
-
-async function readOne(found: Found): Promise<ClusterFile> {
+function readOne(found: Found): ClusterFile {
   const { file } = found;
   const odd = nameProblem(file);
   if (odd !== undefined) return unreadFile(file, odd);
-  const read = "problem" in found ? found : await readText(file, found.root);
+  const read = "problem" in found ? found : readText(file, found.root);
   return "problem" in read ? unreadFile(file, read.problem) : clusterFile(file, read.text);
 }
 

@@ -1,5 +1,4 @@
-import { constants, type Stats } from "node:fs";
-import { lstat, open, realpath } from "node:fs/promises";
+import { closeSync, constants, fstatSync, lstatSync, openSync, readSync, realpathSync, type Stats } from "node:fs";
 import { isAbsolute, relative } from "node:path";
 import type { Problem } from "../cluster/problem.ts";
 
@@ -13,15 +12,16 @@ const chunkBytes = 8 * 1024;
 
 /**
  * Reads a text file that lies, links followed, in the folder `root` (a real path). Never waits for a pipe or a device,
- * and reads no more than the parser takes. Never throws for what is on the disk.
+ * and reads no more than the parser takes. Never throws for what is on the disk. It is synchronous, because handing
+ * seven calls to other threads takes longer than making them.
  */
-export async function readText(file: string, root: string): Promise<ReadText> {
+export function readText(file: string, root: string): ReadText {
   try {
-    const real = await realpath(file);
+    const real = realpathSync.native(file);
     if (!liesIn(real, root)) return { problem: leadsOut };
-    const kind = oddKind(await lstat(real));
+    const kind = oddKind(lstatSync(real));
     if (kind !== undefined) return { problem: notAFile(kind) };
-    return await readRegular(real);
+    return readRegular(real);
   } catch (error) {
     return { problem: unreadable(error) };
   }
@@ -73,25 +73,26 @@ export function decode(bytes: Uint8Array): ReadText {
   }
 }
 
-async function readRegular(real: string): Promise<ReadText> {
+function readRegular(real: string): ReadText {
   // Whatever has taken the file's place since it was looked at must not be followed, nor make the opening wait.
-  const handle = await open(real, constants.O_RDONLY | constants.O_NONBLOCK | constants.O_NOFOLLOW);
+  const handle = openSync(real, constants.O_RDONLY | constants.O_NONBLOCK | constants.O_NOFOLLOW);
   try {
-    const stats = await handle.stat();
+    const stats = fstatSync(handle);
     const kind = oddKind(stats);
     if (kind !== undefined) return { problem: notAFile(kind) };
     if (stats.size > mostBytes) return { problem: tooLarge };
     const chunks: Buffer[] = [];
     let length = 0;
     for (;;) {
-      const { bytesRead, buffer } = await handle.read(Buffer.allocUnsafe(chunkBytes), 0, chunkBytes, null);
+      const buffer = Buffer.allocUnsafe(chunkBytes);
+      const bytesRead = readSync(handle, buffer);
       if (bytesRead === 0) return decode(Buffer.concat(chunks));
       chunks.push(buffer.subarray(0, bytesRead));
       length += bytesRead;
       if (length > mostBytes) return { problem: tooLarge };
     }
   } finally {
-    await handle.close();
+    closeSync(handle);
   }
 }
 

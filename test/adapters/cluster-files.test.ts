@@ -164,7 +164,7 @@ describe("files that nobody should read (D1)", () => {
     await rm(at("c/a.yaml"));
     await rm(at("c/b.yaml"));
     await symlink("../secret.yaml", at("c/b.yaml"));
-    const files = await readFound(found);
+    const files = readFound(found);
     expect(files.map(({ diagnostics }) => diagnostics[0]?.code)).toEqual(["Q060", "Q063", undefined]);
   });
 

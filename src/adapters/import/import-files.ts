@@ -38,7 +38,7 @@ export class ImportFiles {
   async read(file: string): Promise<TextFile> {
     // Inventories often share their variables by symbolic links.
     const real = await realpath(file).catch(() => file);
-    const read = await readText(real, dirname(real));
+    const read = readText(real, dirname(real));
     if ("problem" in read) throw new UnreadableError(file, read.problem.code === "Q005" ? tooLarge : read.problem);
     this.#bytes += Buffer.byteLength(read.text);
     if (this.#bytes > mostBytes) throw new UnreadableError(file, tooLarge);

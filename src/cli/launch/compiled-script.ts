@@ -7,7 +7,7 @@ import { Script } from "node:vm";
 
 const digestBytes = 32;
 /** Begins each chunk of a bundle. The chunk's name follows, and on the next line its function. */
-export const chunkMark = "\n//# chunk ";
+export const chunkMark = "//# chunk ";
 
 type Chunk = (module: { exports: unknown }, require: (name: string) => unknown, directory: string) => void;
 
@@ -33,8 +33,7 @@ export function runCompiled(file: string, folder: string | undefined, use: strin
     const module = { exports: {} };
     modules.set(name, module);
     const cachedData = cache?.get(name);
-    // A bundle is ASCII. As Latin-1 it needs no decoding.
-    const script = new Script(source.toString("latin1"), {
+    const script = new Script(source, {
       filename: `${file}#${name}`,
       ...(cachedData && { cachedData }),
     });
@@ -45,18 +44,10 @@ export function runCompiled(file: string, folder: string | undefined, use: strin
   return load("./main.js");
 }
 
-function chunksOf(bundle: Buffer): Map<string, Buffer> {
-  const chunks = new Map<string, Buffer>();
-  for (let start = bundle.indexOf(chunkMark); start >= 0; ) {
-    const code = bundle.indexOf("\n", start + 1);
-    const next = bundle.indexOf(chunkMark, code);
-    chunks.set(
-      bundle.toString("latin1", start + chunkMark.length, code),
-      bundle.subarray(code + 1, next < 0 ? undefined : next),
-    );
-    start = next;
-  }
-  return chunks;
+function chunksOf(bundle: Buffer): Map<string, string> {
+  // A bundle is ASCII. As Latin-1 it needs no decoding, and V8 takes it and its parts without copies.
+  const chunks = bundle.toString("latin1").split(chunkMark);
+  return new Map(chunks.map((chunk) => [chunk.slice(0, chunk.indexOf("\n")), chunk.slice(chunk.indexOf("\n") + 1)]));
 }
 
 /** Reads the compiled chunks of this bundle and this Node.js. Those that are added are saved when the process ends. */

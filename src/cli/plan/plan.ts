@@ -1,5 +1,4 @@
 import type { ExitCode } from "../exit.ts";
-import { collectGarbageEarly } from "../launch/gc-flags.ts";
 import { noFiles } from "../no-files.ts";
 import type { Screen } from "../screen.ts";
 import { type ClusterPlans, planFromFile } from "./plan-clusters.ts";
@@ -25,7 +24,6 @@ export interface PlanOptions {
 /** `quorate plan`: what applying the files would do, from Terraform's state as it is stored or from other files. */
 export async function plan(paths: readonly string[], options: PlanOptions, screen: Screen): Promise<ExitCode> {
   const plans = await plansOf(paths, options, screen);
-  collectGarbageEarly(plans.files.length);
   const pages =
     options.details && options.format === "text" && screen.interactive
       ? (await import("./pager.ts")).paged(screen)
