@@ -7,7 +7,7 @@ import { ensurePackages } from "../../../scripts/lab/packages.ts";
 import { ensurePrometheus } from "../../../scripts/lab/prometheus.ts";
 import { command, inNamespace } from "../../../src/local-cloud/namespaces/command.ts";
 import { connectAgain, cutOff } from "../../../src/local-cloud/namespaces/cut-off.ts";
-import { sharedNamespaces } from "../../../src/local-cloud/namespaces/place.ts";
+import { Router } from "../../../src/local-cloud/namespaces/network/router.ts";
 import type { AlertName } from "../../../src/monitoring/rules.ts";
 import { clusterText, project, region, type Wanted } from "../../kit/cluster/cluster-text.ts";
 import { ask, carryOut } from "../../kit/journal/inventory.ts";
@@ -97,10 +97,11 @@ function clusterFile(more: Partial<Wanted> = {}, versions: object = {}): string 
     async () => {
       const url = `http://${await lab.internalIp("life-b")}:9979/metrics`;
       await command([join(programs, "promtool"), "check", "metrics"], await prometheus.get(url));
-      const curl = ["curl", "-sS", "--noproxy", "*", "--max-time", "2", url];
-      await expect(command(inNamespace(sharedNamespaces(lab.place).client, curl))).rejects.toThrow(
-        /timed out|Timeout/i,
-      );
+      const [router, stranger] = [new Router(lab.place), `${lab.place.prefix}stranger`];
+      await router.attach(stranger, "stranger", "10.9.0.2");
+      const refused = await command(inNamespace(stranger, ["curl", "-sS", "--noproxy", "*", "-m", "2", url])).catch(String);
+      await router.detach(stranger, "stranger");
+      expect(refused).toContain("curl: (28)");
       const { panels } = JSON.parse(
         await readFile(join(lab.bench.directory, "monitoring/quorate.dashboard.json"), "utf8"),
       );
