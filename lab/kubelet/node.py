@@ -2,6 +2,7 @@
 
 import copy
 import os
+import re
 import time
 from collections.abc import Iterable
 from typing import Any
@@ -20,6 +21,13 @@ def now():
     return time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime())
 
 
+def _flag_labels() -> dict[str, str]:
+    """Returns the labels that kubeadm has given the kubelet."""
+    with open("/var/lib/kubelet/kubeadm-flags.env", encoding="utf-8") as file:
+        flag = re.search(r'--node-labels=([^\s"]+)', file.read())
+    return dict(label.split("=", 1) for label in flag[1].split(",")) if flag else {}
+
+
 class Node:
     """What the kubelet publishes of its instance."""
 
@@ -35,7 +43,7 @@ class Node:
         node = client.call("GET", f"{NODES}/{self._name}")
         if node is None:
             labels = {"kubernetes.io/hostname": self._name, "kubernetes.io/os": "linux", "kubernetes.io/arch": "amd64"}
-            metadata = {"name": self._name, "labels": labels}
+            metadata = {"name": self._name, "labels": labels | _flag_labels()}
             node = client.call("POST", NODES, {"apiVersion": "v1", "kind": "Node", "metadata": metadata})
             self._posted = 0.0
         self._post_status(client, node)

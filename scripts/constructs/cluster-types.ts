@@ -47,7 +47,7 @@ type Filled<T> = T extends readonly (infer E)[]
 /** Keys that stay absent where the file leaves them out. */
 type WithoutDefault =
   | ("size" | "autoscale" | "serviceAccount" | "rollout" | "emulatedVersion" | "version")
-  | ("monitoring" | "backup" | "volumeSnapshots" | "acceptDowngradeFrom" | "mirrors" | "packages" | "images" | "checksums")
+  | ("monitoring" | "quota" | "backup" | "volumeSnapshots" | "acceptDowngradeFrom" | "mirrors" | "packages" | "images" | "checksums")
   | ("apiServer" | "groupsClaim" | "certificateAuthority" | "webhook")
   | ("users" | "userGroups" | "verbs" | "namespaces" | "nonResourceURLs" | "group" | "resources" | "resourceNames");
 `;

@@ -1,4 +1,5 @@
 import { type Diagnostic, hasErrors } from "../cluster/diagnostic.ts";
+import { defaultQuota } from "../cluster/file/monitoring/quota.ts";
 import { quorum, tolerance } from "../cluster/quorum.ts";
 import type { Health } from "../plan/health.ts";
 import { isRefusal } from "../plan/refusal.ts";
@@ -14,7 +15,7 @@ import type { ResourceChange } from "../plan/resource-change.ts";
 import { type ChangePlan, type EtcdState, type Step, traits, type Verdict } from "../plan/step.ts";
 import { withOptions } from "../topology/api-server.ts";
 import { sameTopology } from "../topology/equal.ts";
-import { changedAll, type Fleet, fleetWith, instanceNames, serving, voting } from "../topology/fleet.ts";
+import { allInstances, changedAll, type Fleet, fleetWith, instanceNames, serving, voting } from "../topology/fleet.ts";
 import { isBegun } from "../topology/observe-begun.ts";
 import type { Topology } from "../topology/topology.ts";
 import { scalingWhatExists } from "../topology/workloads/autoscaling.ts";
@@ -72,7 +73,7 @@ export function planChange(
     return finish(cluster, [...first, ...deletion], null, clearance.diagnostics);
   }
   if (request.kind === "defragment") {
-    const steps = defragment(observed, request, health, evidence.reports);
+    const steps = defragment(observed, desired, request, health, evidence.reports);
     if ("refused" in steps) return refusedPlan(cluster, observed, [steps.refused]);
     const seen = steps.map((step) => ({ ...step, health }));
     return finish(cluster, [...first, ...seen], steps.at(-1)?.after ?? observed, letsInAgain(drift));
@@ -191,6 +192,8 @@ function inherit(current: Topology, desired: Topology, health: Health, etcdVersi
   // What lets nodes join stays as long as there are any.
   const keepsAdmission = current.pools !== undefined && desired.pools === undefined;
   const keepsAddOns = keepsAdmission || changesMinor(current, desired);
+  // An agent without a quota in its metadata leaves etcd alone, so the way back to the default must name it.
+  const hasQuota = allInstances(current).some(({ etcdQuota }) => etcdQuota !== undefined);
   const inherited = changedAll(withUnreachable(kept, current), (instance, fleet) => {
     const there = find(current, fleet, instance.name);
     const addOns = keepsAddOns && fleet.serves ? fleet.of(current)[0]?.addOns : instance.addOns;
@@ -201,6 +204,7 @@ function inherit(current: Topology, desired: Topology, health: Health, etcdVersi
     const versioned = versionsByNow(current, health, fleet, instance, etcdVersion);
     const { addOns: _, ...bare } = withOptions(versioned, optionsByNow({ current, health }, fleet, instance));
     return {
+      ...(fleet.votes && hasQuota && { etcdQuota: defaultQuota }),
       ...bare,
       ...(addOns === undefined ? {} : { addOns }),
       ...(there?.defragmentation && { defragmentation: there.defragmentation }),

@@ -81,7 +81,7 @@ export function gatesOf(
   health: Health,
   fleets?: readonly Fleet[],
 ): readonly Gate[] {
-  if (before === null || after === null || traits({ kind }).wholeCluster) return gates;
+  if (before === null || after === null || traits({ kind }).wholeCluster || traits({ kind }).ownGates) return gates;
   const changes = (fleets ?? fleetsOf(before)).map((fleet): Change => ({ subject, before, after, health, fleet }));
   const asked = (when: Gate["when"]) =>
     changes.flatMap((change) =>

@@ -64,6 +64,7 @@ export function restarts(instance: Instance, wanted: Instance, { serves }: Pick<
   return (
     (serves && controlPlaneVersion(instance) !== controlPlaneVersion(wanted)) ||
     instance.etcdVersion !== wanted.etcdVersion ||
+    instance.etcdQuota !== wanted.etcdQuota ||
     instance.machineType !== wanted.machineType ||
     hasLegacyAgent(instance, wanted.startupScript) ||
     instance.apiServer !== wanted.apiServer ||

@@ -121,7 +121,7 @@ export function program(screen: Screen, finish: (code: ExitCode) => void): Comma
 
   applyOptions(root.command("defragment"))
     .description(
-      "Shrink etcd's database on one drained member at a time, the leader last. This also ends the alarm NOSPACE. It applies no change of the file.",
+      "Shrink etcd's database on one drained member at a time, the leader last. This also ends the alarm NOSPACE.",
     )
     .argument("<file>", "cluster file")
     .option("--dry-run", "only show the steps; change nothing", false)

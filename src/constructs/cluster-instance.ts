@@ -115,6 +115,7 @@ export class ClusterInstance extends Construct {
       ...(instance.emulatedVersion && { [metadataKey.emulatedVersion]: instance.emulatedVersion }),
       ...(instance.kubeletVersion && { [metadataKey.kubeletVersion]: instance.kubeletVersion }),
       ...(instance.etcdVersion && { [metadataKey.etcdVersion]: instance.etcdVersion }),
+      ...(instance.etcdQuota && { [metadataKey.etcdQuota]: String(instance.etcdQuota) }),
       ...(instance.backup && { [metadataKey.backup]: literal(instance.backup) }),
       ...(instance.monitoring && { [metadataKey.monitoring]: literal(instance.monitoring) }),
       ...(instance.defragmentation && { [metadataKey.defragmentation]: String(instance.defragmentation) }),

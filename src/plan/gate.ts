@@ -48,6 +48,8 @@ export const checks = [
   "defragmented",
   /** No member of etcd is being defragmented. */
   "none-defragmenting",
+  /** The subject's member of etcd runs with the quota in its metadata. */
+  "quota-set",
 ] as const;
 
 export type Check = (typeof checks)[number];

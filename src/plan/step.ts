@@ -33,6 +33,8 @@ export interface StepTraits {
   readonly wholeCluster?: true;
   /** Replaces the agent of its subject, an instance or a pool's group, and restarts nothing else. */
   readonly updatesAgent?: true;
+  /** Has only the gates of its proposal: NOSPACE prevents the handover of leadership that other restarts wait for. */
+  readonly ownGates?: true;
   /** Pauses its subject's member of etcd, and restarts nothing. */
   readonly defragments?: true;
   /** Its title belongs in a plan's headline: neither the number of replicas nor their names show what it does. */
@@ -78,6 +80,7 @@ export const stepKinds = {
   "update-agent": { updatesAgent: true },
   "update-kubelet": {},
   defragment: { defragments: true },
+  "raise-quota": { restarts: true, ownGates: true },
 } satisfies Record<string, StepTraits>;
 
 export type StepKind = keyof typeof stepKinds;

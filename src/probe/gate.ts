@@ -21,6 +21,7 @@ import { quorumWithout } from "./checks/quorum-without.ts";
 import { reached } from "./checks/reached.ts";
 import { hashesAgree, restored } from "./checks/restored.ts";
 import { defragmented, noneDefragmenting } from "./checks/upkeep/defragmented.ts";
+import { quotaSet } from "./checks/upkeep/quota-set.ts";
 import { backupRecent, versionsRun } from "./upgrade/checks.ts";
 import type { Judge, View } from "./view.ts";
 
@@ -48,6 +49,7 @@ const judges = {
   "versions-run": versionsRun,
   "backup-recent": backupRecent,
   defragmented,
+  "quota-set": quotaSet,
   "none-defragmenting": noneDefragmenting,
 } satisfies Record<Check, Judge>;
 

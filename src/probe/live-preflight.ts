@@ -1,7 +1,8 @@
 import { type Diagnostic, hasErrors } from "../cluster/diagnostic.ts";
+import { quotaText } from "../cluster/file/monitoring/quota.ts";
 import { refusal } from "../plan/refusal.ts";
 import { type ChangePlan, traits } from "../plan/step.ts";
-import { instanceNames } from "../topology/fleet.ts";
+import { allInstances, instanceNames } from "../topology/fleet.ts";
 import type { StatusReport } from "../topology/status-report.ts";
 import type { Topology } from "../topology/topology.ts";
 import type { Snapshot } from "./watch.ts";
@@ -27,6 +28,7 @@ export function livePreflight(
   return [
     ...unknownMembers(topology, reports, subjects),
     ...alarms(reports, subjects),
+    ...overQuota(topology, steps.at(-1)?.after ?? topology, reports),
     // A plain `terraform apply` ends before etcd has started: the gates wait for that.
     ...(topology.secretAccess === "handover" ? [] : leaderless(topology, reports)),
   ];
@@ -63,6 +65,17 @@ function alarms(reports: readonly StatusReport[], subjects: Subjects): Diagnosti
       "NOSPACE: run `quorate defragment`; CORRUPT: replace that replica first",
     ).refused,
   ];
+}
+
+/** A member that starts with a quota below its size raises NOSPACE at once. */
+function overQuota(before: Topology, after: Topology, reports: readonly StatusReport[]): Diagnostic[] {
+  const had = new Map(allInstances(before).map(({ name, etcdQuota }) => [name, etcdQuota]));
+  const quota = allInstances(after).find(({ name, etcdQuota }) => etcdQuota !== had.get(name))?.etcdQuota;
+  const size = Math.max(0, ...reports.map(({ dataBytes }) => dataBytes ?? 0));
+  if (quota === undefined || size < quota) return [];
+  const message = `etcd's database has ${quotaText(size)}, which a quota of ${quotaText(quota)} does not hold`;
+  const remedy = "Choose a higher quota, or shrink the database first with `quorate defragment`";
+  return [refusal("Q147", message, remedy, ["spec", "etcd", "quota"]).refused];
 }
 
 /** Where a replica is silent it may lead, or an election may be under way: the gates wait for that. */

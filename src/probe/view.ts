@@ -30,6 +30,8 @@ export interface View {
   readonly defragmentations?: ReadonlyMap<string, number | undefined>;
   /** What is announced, for checks of versions and backups. */
   readonly topology?: Topology;
+  /** The quota that is announced to each instance. */
+  readonly quotas?: ReadonlyMap<string, number | undefined>;
   readonly snapshot: Snapshot;
   /** How long the gate has been waited for, in milliseconds. */
   readonly waitedMs: number;

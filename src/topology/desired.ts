@@ -4,6 +4,7 @@ import { backupSettingsOf } from "../cluster/file/backup.ts";
 import { bootOf, fastestDisk } from "../cluster/file/boot.ts";
 import { chartsText } from "../cluster/file/charts/charts-text.ts";
 import { mirrorsText } from "../cluster/file/mirrors/mirrors.ts";
+import { quotaBytes } from "../cluster/file/monitoring/quota.ts";
 import { minorOf, nodeVersion } from "../cluster/releases/releases.ts";
 import { endpointShape } from "./endpoint/endpoint.ts";
 import { etcdHosts } from "./etcd-servers.ts";
@@ -28,10 +29,12 @@ export function desiredTopology(spec: ClusterSpec, startupScript: string, addOns
   const instances = (specs: readonly ReplicaSpec[], more: (spec: ReplicaSpec) => Partial<Instance>) =>
     byName(specs.map((each, index) => ({ ...desiredInstance(spec, each, index === 0), startupScript, ...more(each) })));
   const backup = etcd.backup && { backup: JSON.stringify(backupSettingsOf(etcd.backup)) };
+  const quota = etcd.quota && { etcdQuota: quotaBytes(etcd.quota) };
   const member = ({ machineType }: ReplicaSpec) => ({
     etcdVersion: etcd.version ?? etcdVersion,
     etcdDisk: etcdDisk(spec, machineType),
     ...backup,
+    ...quota,
   });
   const server = addOns === undefined ? {} : { addOns };
   const { replicas } = spec.controlPlane;

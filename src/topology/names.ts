@@ -164,6 +164,8 @@ export const metadataKey = {
   /** On a replica whose kubelet differs from its control plane. */
   kubeletVersion: "quorate-kubelet-version",
   etcdVersion: "quorate-etcd-version",
+  /** In bytes. Absent: the member keeps its quota. */
+  etcdQuota: "quorate-etcd-quota",
   /** Hosts of the etcd nodes, as JSON, on replicas whose etcd does not run beside them. */
   etcdServers: "quorate-etcd-servers",
   /** Options of a replica's API server, as JSON. */

@@ -93,6 +93,7 @@ function observeInstances(view: View, prefix: "replica" | "etcd"): readonly Inst
       const forwards = prefix === "etcd" || instance.flag("can_ip_forward");
       const lacks = [...(forwards ? [] : ["can_ip_forward"]), ...lackingKeys(metadata)];
       const defragmentation = Number.parseInt(metadata.text(metadataKey.defragmentation), 10);
+      const etcdQuota = Number.parseInt(metadata.text(metadataKey.etcdQuota), 10);
       const boot = instance.block("boot_disk").block("initialize_params");
       return {
         name,
@@ -117,6 +118,7 @@ function observeInstances(view: View, prefix: "replica" | "etcd"): readonly Inst
         ...(metadata.has(metadataKey.addOns) ? { addOns: metadata.text(metadataKey.addOns) } : {}),
         ...(metadata.has(metadataKey.backup) ? { backup: metadata.text(metadataKey.backup) } : {}),
         ...(metadata.has(metadataKey.monitoring) ? { monitoring: metadata.text(metadataKey.monitoring) } : {}),
+        ...(etcdQuota > 0 ? { etcdQuota } : {}),
         ...(defragmentation > 0 ? { defragmentation } : {}),
         ...(metadata.has(metadataKey.charts) ? { charts: metadata.text(metadataKey.charts) } : {}),
         ...(metadata.has(metadataKey.seed) ? { seed: metadata.text(metadataKey.seed) } : {}),

@@ -30,6 +30,8 @@ export interface Instance {
   /** Of its member of etcd. Absent where it runs none. */
   readonly etcdVersion?: string;
   readonly etcdDisk?: Disk;
+  /** The quota of its member of etcd in bytes. Absent: the file has never named one. */
+  readonly etcdQuota?: number;
   /** Where and how often its member of etcd takes backups, as JSON. Absent: never. */
   readonly backup?: string;
   /** How often its member of etcd was told to defragment. Absent: never. */

@@ -33,7 +33,7 @@ describe("each section has a remedy, and an example that draws its code", () => 
     if ((code >= "Q050" && code < "Q090") || ["Q094", "Q096", "Q101", "Q129"].includes(code)) return;
     if (["Q102", "Q105", "Q107", "Q108", "Q109"].includes(code)) return;
     // Too long for a page; a live cluster.
-    if (["Q113", "Q116", "Q117", "Q146", "Q147"].includes(code)) return;
+    if (["Q113", "Q116", "Q117", "Q146"].includes(code)) return;
     // Only a restore or a deletion draws these.
     if (code >= "Q170" && code <= "Q175") return;
     // Only validation, and a live cluster, draw these.

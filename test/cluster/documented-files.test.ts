@@ -42,7 +42,9 @@ test("docs/cluster-file.md lists exactly the keys of the examples, of a chart, o
   const options = [
     ...keysOf({ spec: { mirrors: { packages: "", images: "", certificateAuthority: "", checksums: {} } } }),
     ...keysOf({ spec: { addons: { volumeSnapshots: true }, controlPlane: { acceptDowngradeFrom: "" } } }),
-    ...keysOf({ spec: { addons: { monitoring: { install: true, allowedCidrs: [], chart: "", values: {} } } } }),
+    ...keysOf({
+      spec: { etcd: { quota: "" }, addons: { monitoring: { install: true, allowedCidrs: [], chart: "", values: {} } } },
+    }),
     ...keysOf({ spec: { emulatedVersion: "", etcd: { version: "" } } }),
     ...keysOf({ spec: { workers: [{ rollout: { maxUnavailable: 1 } }] } }),
     ...parts.filter(({ path }) => /^docs\/(how-to|backups)/.test(path)).flatMap(({ text }) => keysOf(parse(text))),

@@ -104,6 +104,54 @@ test.each<[string, Wanted, Changes, string]>([
   expect([steps, diagnostics[0]?.code]).toEqual([[], code]);
 });
 
+test("C6: at NOSPACE, a higher quota in the file restarts the members without waiting for a handover", () => {
+  const planned = plan({ ...three, etcdQuota: "12Gi" }, full, desiredControlPlane(specOf(three)));
+  expect(titles(planned)).toEqual(
+    ["life-c", "life-d", "life-b"].map((name) => `Restart etcd on ${name} with a quota of 12Gi`),
+  );
+  expect(planned.steps[0]?.gates.map(({ check }) => check)).toEqual([
+    ...["quota-set", "none-defragmenting", "quorum-while-down", "member-votes", "api-ready"],
+  ]);
+});
+
+function changeQuota(from: string | undefined, to: string | undefined, changes: Changes = {}): Plan {
+  const [was, spec] = [from, to].map((etcdQuota) => specOf({ ...three, ...(etcdQuota && { etcdQuota }) })) as [
+    ClusterSpec,
+    ClusterSpec,
+  ];
+  const observed = desiredControlPlane(was);
+  return propose({ spec, observed, basis: "verified", snapshot: reportsOf(observed, changes) });
+}
+
+test.each([
+  [undefined, "4Gi", "4Gi"],
+  ["4Gi", undefined, "8Gi"],
+])("C6, R12: from the quota %s to %s, one drained member at a time restarts", (from, to, quota) => {
+  const planned = changeQuota(from, to);
+  expect(titles(planned)).toEqual(
+    ["life-b", "life-c", "life-d"].flatMap((name) => [
+      `Remove ${name} from the load balancer`,
+      `Restart etcd on ${name} with a quota of ${quota}`,
+      `Add ${name} to the load balancer`,
+    ]),
+  );
+  expect(planned.steps[4]?.gates.map(({ when, check, subject }) => `${when} ${check} ${subject}`)).toEqual(
+    expect.arrayContaining(["before quota-set life-b", "before not-leader life-c", "after quota-set life-c"]),
+  );
+  expect(headlineOf(planned)).toBe("update 3 replicas with a new etcd quota, without interruption");
+});
+
+test("C6: a quota must hold the database, and the disk must hold a large quota three times", () => {
+  expect(changeQuota(undefined, "1Gi", { "life-c": { dataBytes: 2 ** 30 } }).diagnostics).toMatchObject([
+    { code: "Q147" },
+  ]);
+  const codes = (etcdDiskGb: number) =>
+    parseClusterFile(clusterText({ ...three, etcdQuota: "20Gi", etcdDiskGb }), "life.yaml").diagnostics.map(
+      ({ code }) => code,
+    );
+  expect([codes(59), codes(60)]).toEqual([["Q147"], []]);
+});
+
 test("C6: it is refused during a removal", () => {
   const observed = { ...desiredControlPlane(specOf(three)), remove: ["life-e"] };
   expect(plan(three, {}, observed).diagnostics.map(({ code }) => code)).toEqual(["Q146"]);

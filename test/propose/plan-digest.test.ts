@@ -71,6 +71,7 @@ const keys: Readonly<Record<string, string>> = {
   "spec.endpoint.allowedCidrs": "spec: { endpoint: { allowedCidrs: [198.51.100.0/24] } }",
   "spec.etcd.backup.bucket": "spec: { etcd: { backup: { bucket: evil-bucket } } }",
   "spec.etcd.backup.every": "spec: { etcd: { backup: { bucket: evil-bucket, every: 24h } } }",
+  "spec.etcd.quota": "spec: { etcd: { quota: 4Gi } }",
   "spec.etcd.disk.type": "spec: { etcd: { disk: { type: pd-balanced } } }",
   "spec.etcd.disk.sizeGb": "spec: { etcd: { disk: { sizeGb: 60 } } }",
   "spec.etcd.topology": nodes(""),

@@ -128,6 +128,7 @@ test("names on GCE and keys of metadata stay the same for ever", () => {
     startupScript: "startup-script",
     markedForReplacement: "quorate-renew",
     backup: "quorate-backup",
+    etcdQuota: "quorate-etcd-quota",
     monitoring: "quorate-monitoring",
     defragmentation: "quorate-defragmentation",
     mirrors: "quorate-mirrors",

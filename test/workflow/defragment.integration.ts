@@ -24,10 +24,12 @@ test(
 );
 
 test(
-  "C6: without the key, the metrics port is closed again",
+  "C6: without the key, the metrics port is closed again; members take a new quota",
   async () => {
     expect(await inventory(bench.cloud)).toContain("firewalls/life-metrics");
-    await bench.apply({ zones: "bcd" });
+    await bench.apply({ zones: "bcd", etcdQuota: "2Gi" });
+    const { stdout } = await bench.quorate(["status", "cluster.yaml", "--format=json"]);
+    expect(stdout.match(/"quotaBytes": ?2147483648/g)).toHaveLength(3);
     expect(await inventory(bench.cloud)).not.toContain("firewalls/life-metrics");
   },
   patience,

@@ -1,3 +1,4 @@
+import { defaultQuota } from "../../cluster/file/monitoring/quota.ts";
 import type { Gate } from "../../plan/gate.ts";
 import type { Health } from "../../plan/health.ts";
 import { type Refusal, refusal } from "../../plan/refusal.ts";
@@ -7,14 +8,17 @@ import { allInstances, changed, voting } from "../../topology/fleet.ts";
 import type { StatusReport } from "../../topology/status-report.ts";
 import type { Instance, Topology } from "../../topology/topology.ts";
 import { drain, endpointSteps } from "../endpoint/endpoint-steps.ts";
-import { healthyMembers, othersDecide, type Proposal, type Situation } from "../situation.ts";
+import { healthyMembers, othersDecide, type Proposal, readyChecks, type Situation } from "../situation.ts";
+import { quotaGates, quotaTitle } from "./quota.ts";
 
 /**
- * Returns the steps that defragment each healthy member of etcd, the leader last. They change nothing that the cluster file says.
- * A replica is drained first, unless NOSPACE has stopped all writes: then speed matters more. `health` must not count that alarm.
+ * Returns the steps that defragment each healthy member of etcd, the leader last. A replica is drained first, unless NOSPACE has
+ * stopped all writes: then speed matters more, and a member gets the higher quota of `desired` instead, if that has one. Nothing else
+ * of the cluster file is applied. `health` must not count that alarm.
  */
 export function defragment(
   observed: Topology | null,
+  desired: Topology,
   { acceptOutage = false }: Defragmentation,
   health: Health,
   reports: ReadonlyMap<string, StatusReport>,
@@ -32,12 +36,14 @@ export function defragment(
   // A replica that an interrupted run has drained goes first, so that no two are out at once.
   const isOut = (each: Instance) => fleet.serves && !endpointSteps(observed).reaches(observed.endpoint, each);
   const rank = (each: Instance) => (isOut(each) ? 0 : reports.get(each.name)?.role === "leader" ? 2 : 1);
+  const quota = voting(desired).of(desired)[0]?.etcdQuota ?? defaultQuota;
   const steps: Proposal[] = [];
   const now = () => at(steps.at(-1)?.after ?? observed);
   const take = (step: Proposal | undefined) => step && steps.push(step);
   for (const member of members.toSorted((a, b) => rank(a) - rank(b))) {
     if (!isFull) take(drain(now(), fleet, member));
-    take(defragmentMember(now(), member, isFull));
+    const raises = isFull && quota > (member.etcdQuota ?? defaultQuota);
+    take(raises ? raiseQuota(now(), member, quota) : defragmentMember(now(), member, isFull));
     take(endpointSteps(observed).admit?.(now()));
   }
   if (healthy.length < observed.members.length) return steps;
@@ -84,8 +90,6 @@ function defragmentMember(situation: Situation, member: Instance, isFull: boolea
   const { current } = situation;
   const { name } = member;
   const fleet = voting(current);
-  const isSpare = othersDecide(situation, name);
-  const gate = (when: Gate["when"]) => (check: Gate["check"]) => ({ when, check, subject: name });
   const released = fleet.serves && !isFull ? endpointSteps(current).released(current, name) : [];
   return {
     kind: "defragment",
@@ -95,12 +99,43 @@ function defragmentMember(situation: Situation, member: Instance, isFull: boolea
     after: changed(current, fleet, name, { defragmentation: (member.defragmentation ?? 0) + 1 }),
     endpoint: effect(situation, member, isFull),
     gates: [
-      ...[...released, "none-defragmenting" as const, ...(isSpare ? ["quorum-while-down" as const] : [])].map(
-        gate("before"),
-      ),
-      ...(["defragmented", "member-votes"] as const).map(gate("after")),
+      ...gates("before", name, released),
+      ...mayPause(situation, name),
+      ...gates("after", name, ["defragmented", "member-votes"]),
     ],
   };
+}
+
+function raiseQuota(situation: Situation, member: Instance, etcdQuota: number): Proposal {
+  const { current } = situation;
+  const { name } = member;
+  const fleet = voting(current);
+  const raised = { ...member, etcdQuota };
+  const interruption = othersDecide(situation, name) ? "brief" : "outage";
+  return {
+    kind: "raise-quota",
+    subject: name,
+    title: quotaTitle(member, raised) ?? "",
+    before: current,
+    after: changed(current, fleet, name, raised),
+    endpoint: { interruption, reason: "requests that reach a member fail while it restarts" },
+    gates: [
+      ...quotaGates(situation, member, raised),
+      ...mayPause(situation, name),
+      ...gates("after", name, readyChecks(fleet)),
+    ],
+  };
+}
+
+function mayPause(situation: Situation, name: string): Gate[] {
+  return gates("before", name, [
+    "none-defragmenting",
+    ...(othersDecide(situation, name) ? ["quorum-while-down" as const] : []),
+  ]);
+}
+
+function gates(when: Gate["when"], subject: string, checks: readonly Gate["check"][]): Gate[] {
+  return checks.map((check) => ({ when, check, subject }));
 }
 
 function effect(situation: Situation, member: Instance, isFull: boolean): EndpointEffect {

@@ -19,6 +19,7 @@ import {
   type Situation,
 } from "../situation.ts";
 import { versionTitle, withRestartedVersions } from "../upgrade/restart.ts";
+import { quotaGates, quotaTitle, restartedQuota } from "../upkeep/quota.ts";
 import { getsOptions, optionsWork } from "./api-options.ts";
 import { bringBack } from "./lost-quorum.ts";
 
@@ -96,6 +97,7 @@ export function mendOptions(situation: Situation, fleet: Fleet): Proposal | unde
   return {
     ...updateReplica(situation, fleet, down, {
       machineType: down.machineType,
+      etcdQuota: down.etcdQuota ?? 0,
       ...(down.etcdVersion && { etcdVersion: down.etcdVersion }),
     }),
     endpoint: { interruption: "none", reason: "the replica is not serving the API" },
@@ -110,6 +112,7 @@ function changes({ target }: Situation, fleet: Fleet, replica: Instance): string
   if (wanted.machineType !== machineType) return `Changing the machine type of ${name}`;
   if (hasLegacyAgent(replica, wanted.startupScript)) return `Restarting ${name}, whose agent cannot update itself,`;
   if (versionTitle(replica, wanted, fleet) !== undefined) return `Changing the version of ${name}`;
+  if (wanted.etcdQuota !== replica.etcdQuota) return `Changing the etcd quota of ${name}`;
   return wanted.apiServer === apiServer ? `Updating ${name}'s etcd endpoints` : `Updating ${name}'s API server options`;
 }
 
@@ -172,6 +175,7 @@ function updateReplica(situation: Situation, fleet: Fleet, replica: Instance, ke
   const booted = !replica.running && hasLegacyAgent(replica, startupScript) ? { ...complete, startupScript } : replica;
   const updated = {
     ...withRestartedVersions(withOptions(booted, apiServer), wanted, fleet),
+    ...restartedQuota(replica, wanted),
     machineType,
     running: true,
     ...(etcdServers && { etcdServers }),
@@ -187,13 +191,18 @@ function updateReplica(situation: Situation, fleet: Fleet, replica: Instance, ke
       !safe && !fleet.votes && isIdle(situation, replica)
         ? { interruption: "none", reason: "the replica is not serving the API" }
         : effect(situation, fleet, replica, safe),
-    gates: [...optionsWork(situation, fleet, replica), ...runsAgain(situation, fleet, name)],
+    gates: [
+      ...quotaGates(situation, replica, updated),
+      ...optionsWork(situation, fleet, replica),
+      ...runsAgain(situation, fleet, name),
+    ],
   };
 }
 
 function titleWithVersion(was: Instance, is: Instance, fleet: Fleet): string {
-  const [version, other] = [versionTitle(was, is, fleet), titleFor(was, is)];
-  if (version === undefined) return other;
+  const version = [versionTitle(was, is, fleet), quotaTitle(was, is)].filter(Boolean).join("; ");
+  const other = titleFor(was, is);
+  if (version === "") return other;
   const changesMore = !was.running || was.machineType !== is.machineType || was.apiServer !== is.apiServer;
   return changesMore ? `${version}; ${other.charAt(0).toLowerCase()}${other.slice(1)}` : version;
 }
@@ -234,8 +243,9 @@ function effect({ current, target }: Situation, fleet: Fleet, replica: Instance,
   if (safe && fleet.serves) return endpointSteps(current).whileDown(current.endpoint, replica);
   if (safe) return { interruption: "none", reason: "the other etcd nodes keep quorum" };
   const { name } = replica;
-  const { machineType, etcdVersion } = named(target, fleet, name);
-  if (fleet.votes && machineType === replica.machineType && etcdVersion === replica.etcdVersion)
+  const { machineType, etcdVersion, etcdQuota } = named(target, fleet, name);
+  const etcdRuns = etcdVersion === replica.etcdVersion && etcdQuota === replica.etcdQuota;
+  if (fleet.votes && machineType === replica.machineType && etcdRuns)
     return { interruption: "outage", reason: `the API server of ${name} restarts while clients use it` };
   const reason = fleet.votes ? `etcd has no quorum while ${name} restarts` : `the API is down while ${name} restarts`;
   return { interruption: "outage", reason };

@@ -3,6 +3,7 @@ import type { Problem } from "../problem.ts";
 import { backup } from "./backup.ts";
 import { machineType, named, text, whole } from "./fields.ts";
 import { diskTypes } from "./machine-series.ts";
+import { quota, quotaFitsDisk } from "./monitoring/quota.ts";
 import { replicaName, zoneName } from "./names.ts";
 import type { Section, SectionRule } from "./section.ts";
 import { votersSpread } from "./spread.ts";
@@ -72,6 +73,7 @@ const stacked = z.strictObject({
     .optional()
     .default("stacked"),
   version,
+  quota,
   quorumReads,
   disk,
   backup,
@@ -100,6 +102,7 @@ const external = z.strictObject({
     maxItems: 5,
   }),
   version,
+  quota,
   quorumReads,
   disk,
   backup,
@@ -122,4 +125,4 @@ const nodesSpread: SectionRule<z.output<typeof schema>> = (section) =>
   votersSpread("nodes", "etcd node", "nodes" in section ? (section.nodes ?? []) : []);
 
 /** The cluster's etcd. */
-export const etcd = { schema, rules: [nodeCount, nodesSpread] } satisfies Section<typeof schema>;
+export const etcd = { schema, rules: [nodeCount, nodesSpread, quotaFitsDisk] } satisfies Section<typeof schema>;

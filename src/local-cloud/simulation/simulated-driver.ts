@@ -142,9 +142,12 @@ function isOver(world: World, machine: Machine, { bootMs }: SimulationTimes): bo
   return world.now() - (world.replicas.get(machine.id)?.since ?? 0) >= bootMs;
 }
 
-/** What an API server reads only when it starts. */
+/** What an API server or etcd reads only when it starts. */
 function argumentsOf({ metadata }: Machine): string | undefined {
-  return [metadata[metadataKey.etcdServers], metadata[metadataKey.apiServer]].join("") || undefined;
+  return (
+    [metadata[metadataKey.etcdServers], metadata[metadataKey.apiServer], metadata[metadataKey.etcdQuota]].join("") ||
+    undefined
+  );
 }
 
 /** An API server that gets other etcd nodes or options starts again with these. Nobody is served meanwhile. */

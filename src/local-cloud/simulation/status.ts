@@ -1,3 +1,4 @@
+import { defaultQuota } from "../../cluster/file/monitoring/quota.ts";
 import { optionsMark } from "../../topology/api-server.ts";
 import { metadataKey } from "../../topology/names.ts";
 import type { StatusReport } from "../../topology/status-report.ts";
@@ -42,6 +43,7 @@ export function statusReport(
     certificateDays: replica.phase === "running" ? 364 : null,
     diskPercent: 1,
     dataBytes: member === undefined ? null : 20_480,
+    quotaBytes: member === undefined ? null : Number(machine.metadata[metadataKey.etcdQuota] ?? defaultQuota),
     defragmentation: defragmentationReport(replica),
     extraSans: serves ? extraSans(machine) : [],
     etcdServers: serves ? (etcdServers(machine) ?? []) : [],

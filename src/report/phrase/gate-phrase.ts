@@ -45,6 +45,7 @@ const phrases = {
   restored: (names, one) => `${names} ${one ? "has" : "have"} checked the restored data`,
   "hashes-agree": () => "all etcd members have the same data",
   defragmented: (names) => `etcd on ${names} is defragmented`,
+  "quota-set": (names) => `etcd on ${names} has the new quota`,
   "none-defragmenting": () => "no etcd member is being defragmented",
   "agent-current": (names, one) => `${names} ${one ? "runs" : "run"} the new agent`,
   "versions-run": (names, one) => `${names} ${one ? "runs" : "run"} the planned versions`,

@@ -103,7 +103,8 @@ function restartPhrases(to: Topology, steps: readonly DetailedStep[]): string[] 
         was.apiServer === is.apiServer
           ? ["update", " with new etcd endpoints"]
           : ["update", " with new API server options"];
-      const how = keepsMachineType ? news : (["restart", ` as ${is.machineType}`] as const);
+      const keeps = was.etcdQuota === is.etcdQuota ? news : ["update", " with a new etcd quota"];
+      const how = keepsMachineType ? keeps : (["restart", ` as ${is.machineType}`] as const);
       return { name: subject, noun, how };
     });
   return [...groupBy(restarts, ({ how, noun }) => [...how, noun].join("…"))].map(([key, group]) => {

@@ -2,7 +2,8 @@ import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 import { afterAll, beforeAll, describe, expect, test } from "@jest/globals";
-import { parse, stringify } from "yaml";
+import { parseDocument } from "yaml";
+import { ensurePatchReleases, PATCH_RELEASES } from "../../../scripts/kubernetes/releases.ts";
 import { ensurePackages } from "../../../scripts/lab/packages.ts";
 import { ensurePrometheus } from "../../../scripts/lab/prometheus.ts";
 import { command, inNamespace } from "../../../src/local-cloud/namespaces/command.ts";
@@ -23,61 +24,60 @@ const etcdctl = `etcdctl --cacert=${pki}/etcd/ca.crt --cert=${pki}/etcd/healthch
 const log = (line: string) => void process.stderr.write(`${line}\n`);
 const zoneOf = (name: string) => `${region}-${name.at(-1)}`;
 
-function clusterFile(more: Partial<Wanted> = {}, versions: object = {}): string {
+function clusterFile(more: Partial<Wanted>): string {
   const monitoring = { install: false, allowedCidrs: [prometheusRange] };
-  const pools = { general: { size: 1, zones: [`${region}-b`], autoRepair: false } };
-  const file = parse(clusterText({ zones: "bcd", podNetwork: "flannel", pools, monitoring, ...more }));
-  const etcd = { quota: "100Mi", backup: { bucket: backupBucket, every: "1m" } };
-  return stringify({ ...file, spec: { ...file.spec, etcd, ...versions } });
+  const file = parseDocument(clusterText({ zones: "bcd", monitoring, etcdQuota: "100Mi", backupBucket, ...more }));
+  file.setIn(["spec", "etcd", "backup", "every"], "1m");
+  return String(file);
 }
 
-// Without root there are no namespaces.
-(canMakeNamespaces ? describe : describe.skip)("C6: real Prometheus and Alertmanager watch a real cluster", () => {
-  let lab: ControlPlaneLab;
-  let programs: string;
-  let prometheus: Prometheus;
+let lab: ControlPlaneLab;
+let programs: string;
+let prometheus: Prometheus;
 
-  const on = async (name: string, script: string) => inside(lab.place, await lab.instance(name), script);
-  const firing = () => prometheus.firing.map(({ labels }) => labels["alertname"]);
-  const quiet = () =>
-    lab.until(
-      () => `no alert fires, but: ${firing()}`,
-      async () => firing().length === 0 && (await prometheus.query("ALERTS")).length === 0,
-    );
-  /** Waits until the receiver has got this alert, with these labels. */
-  const fires = (alertname: AlertName, labels: object = {}) => {
-    const wanted = Object.entries({ alertname, cluster: "life", ...labels });
-    return lab.until(`${alertname} fires`, async () =>
-      prometheus.firing.some((each) => wanted.every(([key, value]) => each.labels[key] === value)),
-    );
-  };
-  /** Returns the alerts that page from before `work` until all have resolved after it. */
-  async function pagesOf(work: () => Promise<unknown>): Promise<string[]> {
-    await quiet();
-    const since = prometheus.notifications.length;
-    await work();
-    await quiet();
-    const got = prometheus.notifications.slice(since);
-    for (const { annotations } of got) expect(annotations["summary"]).not.toMatch(/<error|<no value>| {2}| $/);
-    const pages = got.filter(({ labels }) => labels["severity"] === "critical");
-    return [...new Set(pages.map(({ labels }) => labels["alertname"] ?? ""))].sort();
-  }
-  /** Writes a mebibyte again and again, until the database has this many or refuses. Old revisions take the space. */
-  const bloat = (mebibytes: number) =>
-    on(
-      "life-b",
-      `for _ in $(seq 400); do
+const on = async (name: string, script: string) => inside(lab.place, await lab.instance(name), script);
+const firing = () => prometheus.firing.map(({ labels }) => labels["alertname"]);
+const quiet = () =>
+  lab.until(
+    () => `no alert fires, but: ${firing()}`,
+    async () => firing().length === 0 && (await prometheus.query("ALERTS")).length === 0,
+  );
+/** Waits until the receiver has got this alert, with these labels. */
+const fires = (alertname: AlertName, labels: object = {}) => {
+  const wanted = Object.entries({ alertname, cluster: "life", ...labels });
+  return lab.until(`${alertname} fires`, async () =>
+    prometheus.firing.some((each) => wanted.every(([key, value]) => each.labels[key] === value)),
+  );
+};
+/** Returns the alerts that page from before `work` until all have resolved after it. */
+async function pagesOf(work: () => Promise<unknown>): Promise<string[]> {
+  await quiet();
+  const since = prometheus.notifications.length;
+  await work();
+  await quiet();
+  const got = prometheus.notifications.slice(since);
+  for (const { annotations } of got) expect(annotations["summary"]).not.toMatch(/<error|<no value>| {2}| $/);
+  const pages = got.filter(({ labels }) => labels["severity"] === "critical");
+  return [...new Set(pages.map(({ labels }) => labels["alertname"] ?? ""))].sort();
+}
+/** Writes a mebibyte again and again, until the database has this many or refuses. Old revisions take the space. */
+const bloat = (mebibytes: number) =>
+  on(
+    "life-b",
+    `for _ in $(seq 400); do
         [ $(stat -c %s /var/lib/quorate-etcd/data/member/snap/db) -lt ${mebibytes * 2 ** 20} ] || break
         yes | head -c 1M | ${etcdctl} put /ballast 2>&1 | grep -q 'space exceeded' && break
       done; true`,
-    );
-  const sizes = () => Promise.all(replicas.map(async (name) => Number((await lab.report(name))["dataBytes"])));
+  );
+const sizes = () => Promise.all(replicas.map(async (name) => Number((await lab.report(name))["dataBytes"])));
 
+/** Gives the tests of a block a cluster with clients, and a Prometheus that scrapes it. */
+function watch(wanted: Partial<Wanted>, releases?: typeof ensurePatchReleases): void {
   beforeAll(async () => {
     await ensurePackages(log, { "/usr/bin/strace": "strace" });
     programs = await ensurePrometheus(log);
-    lab = await ControlPlaneLab.open();
-    await lab.quorate("apply", await lab.bench.write(clusterFile()));
+    lab = await ControlPlaneLab.open("namespaces", [], undefined, await releases?.({ log }));
+    await lab.quorate("apply", await lab.bench.write(clusterFile(wanted)));
     expect((await lab.bench.quorate(["monitoring", "cluster.yaml"])).code).toBe(0);
     const hosts = replicas.map(
       async (name) => `${await lab.internalIp(name)} ${name}.${zoneOf(name)}.c.${project}.internal\n`,
@@ -91,6 +91,13 @@ function clusterFile(more: Partial<Wanted> = {}, versions: object = {}): string 
     await prometheus?.close();
     await lab?.close();
   }, patience);
+}
+
+// Without root there are no namespaces.
+const withNamespaces = canMakeNamespaces ? describe : describe.skip;
+
+withNamespaces("C6: real Prometheus and Alertmanager see faults of a real cluster", () => {
+  watch({ podNetwork: "flannel", pools: { general: { size: 1, zones: [`${region}-b`], autoRepair: false } } });
 
   test(
     "a healthy cluster: only the named range reaches the port, each query of the dashboard has data, and nothing pages",
@@ -99,7 +106,9 @@ function clusterFile(more: Partial<Wanted> = {}, versions: object = {}): string 
       await command([join(programs, "promtool"), "check", "metrics"], await prometheus.get(url));
       const [router, stranger] = [new Router(lab.place), `${lab.place.prefix}stranger`];
       await router.attach(stranger, "stranger", "10.9.0.2");
-      const refused = await command(inNamespace(stranger, ["curl", "-sS", "--noproxy", "*", "-m", "2", url])).catch(String);
+      const refused = await command(inNamespace(stranger, ["curl", "-sS", "--noproxy", "*", "-m", "2", url])).catch(
+        String,
+      );
       await router.detach(stranger, "stranger");
       expect(refused).toContain("curl: (28)");
       const { panels } = JSON.parse(
@@ -276,13 +285,23 @@ function clusterFile(more: Partial<Wanted> = {}, versions: object = {}): string 
     },
     patience,
   );
+});
+
+withNamespaces("C6: planned changes of a real cluster", () => {
+  const [old, next] = PATCH_RELEASES;
+  watch({ kubernetesVersion: old }, ensurePatchReleases);
 
   test(
-    "a planned restart of all replicas pages nobody",
+    "a rolling reboot with an upgrade and a new quota pages nobody",
     async () => {
-      const file = await lab.bench.write(clusterFile({ machineType: "e2-standard-8" }));
-      const pages = await pagesOf(async () => expect(await lab.quorate("apply", file)).toContain("Restart life-d"));
-      expect(pages).toEqual([]);
+      const file = await lab.bench.write(
+        clusterFile({ kubernetesVersion: next, machineType: "e2-standard-8", etcdQuota: "200Mi" }),
+      );
+      expect(await pagesOf(async () => log(await lab.quorate("apply", file)))).toEqual([]);
+      expect(await prometheus.query("etcd_server_quota_backend_bytes")).toEqual(Array(3).fill(200 * 2 ** 20));
+      expect(await prometheus.query(`count(kubernetes_build_info{git_version="v${next}"})`)).toEqual([6]);
+      // Prometheus has seen the members go.
+      expect(await prometheus.query("min_over_time(cluster:quorate_spare_voters:count[1h])")).toEqual([0]);
     },
     patience,
   );

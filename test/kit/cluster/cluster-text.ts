@@ -20,6 +20,7 @@ export interface Wanted {
   /** Image family of all instances. */
   readonly image?: string;
   readonly etcdDiskGb?: number;
+  readonly etcdQuota?: string;
   /** Bucket for backups. */
   readonly backupBucket?: string;
   readonly acceptTwoReplicas?: boolean;
@@ -109,11 +110,11 @@ export function clusterText(wanted: Wanted): string {
   });
 }
 
-function etcdOf({ name = "life", nodes, nodeMachineType, etcdDiskGb, etcdVersion: version }: Wanted) {
+function etcdOf({ name = "life", nodes, nodeMachineType, etcdDiskGb, etcdVersion: version, etcdQuota: quota }: Wanted) {
   const disk = etcdDiskGb === undefined ? undefined : { sizeGb: etcdDiskGb };
-  if (nodes === undefined) return (disk ?? version) && { version, disk };
+  if (nodes === undefined) return (disk ?? version ?? quota) && { version, disk, quota };
   const listed = nodeNames(name, nodes).map((each, i) => ({ name: each, zone: `${region}-${nodes[i]}` }));
-  return { topology: "external", version, machineType: nodeMachineType, nodes: listed, disk };
+  return { topology: "external", version, machineType: nodeMachineType, nodes: listed, disk, quota };
 }
 
 function endpointOf({ internal, unmanaged, virtualIp, internalAddress, loadBalancer = "whenReplicated" }: Wanted) {

@@ -35,6 +35,7 @@ export function opens({ check, subject }: Gate, world: World, announced: Topolog
     case "balancers-gone":
     case "restored":
     case "hashes-agree":
+    case "quota-set":
     case "defragmented":
     case "none-defragmenting":
     case "reached":

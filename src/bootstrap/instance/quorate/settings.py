@@ -53,6 +53,8 @@ class Settings:
     emulated_version: str = ""
     # The version of its kubelet and kubeadm; empty if that is kubernetes_version.
     kubelet_version: str = ""
+    # The quota of its member of etcd in bytes; empty if the file names none.
+    etcd_quota: str = ""
 
     @property
     def region(self):
@@ -149,6 +151,7 @@ def current_settings():
         role=metadata.read("instance/attributes/quorate-role"),
         kubernetes_version=metadata.read("instance/attributes/quorate-kubernetes-version"),
         etcd_version=_optional("instance/attributes/quorate-etcd-version"),
+        etcd_quota=_optional("instance/attributes/quorate-etcd-quota"),
         etcd_servers=tuple(json.loads(_optional("instance/attributes/quorate-etcd-servers") or "[]")),
         api_server=_optional("instance/attributes/quorate-api-server"),
         emulated_version=_optional("instance/attributes/quorate-emulated-version"),

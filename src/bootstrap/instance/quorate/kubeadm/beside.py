@@ -24,6 +24,10 @@ def prepare(settings: Settings, _: Wait):
     """Gives the member the version in its metadata: a joining kubeadm would take the one in the cluster's configuration."""
     patch = {"spec": {"containers": [{"name": "etcd", "image": etcd_image(settings)}]}}
     write_file(f"{REPLICA_PATCHES}/etcd.json", json.dumps(patch))
+    if settings.etcd_quota:
+        # Of two flags, the last one counts.
+        flag = {"op": "add", "path": "/spec/containers/0/command/-", "value": f"--quota-backend-bytes={settings.etcd_quota}"}
+        write_file(f"{REPLICA_PATCHES}/etcd-quota+json.json", json.dumps([flag]))
 
 
 def holds_cluster(_: Settings):

@@ -151,7 +151,7 @@ def local_etcd(settings: Settings, arguments: dict[str, str]):
             # The project's own registry has each release. kubeadm would run the one that it was made with.
             "imageRepository": _ETCD_REPOSITORY,
             "imageTag": f"v{settings.etcd_version}",
-            "extraArgs": _arguments({"quota-backend-bytes": str(8 * 1024**3), **arguments}),
+            "extraArgs": _arguments({"quota-backend-bytes": settings.etcd_quota or str(8 * 1024**3), **arguments}),
             # Where API servers find a node, whatever address it has.
             "serverCertSANs": [f"{settings.name}.{settings.zone}.c.{settings.project}.internal"],
         }

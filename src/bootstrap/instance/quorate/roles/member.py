@@ -8,6 +8,7 @@ from quorate.agent.duty import Duty
 from quorate.etcd import disk
 from quorate.etcd.client import Etcd
 from quorate.etcd.leader import Leader
+from quorate.etcd.quota import follow_quota
 from quorate.etcd.upkeep import Defragmentation, disarm
 from quorate.kubeadm.renewal import ca_days_left, days_left, renew_certificates
 from quorate.restore.duties import restore_duties
@@ -36,6 +37,7 @@ def upkeep_duties(
     etcd: Etcd | None, view: dict[str, Any], defragmentation: Defragmentation, attributes: dict[str, str]
 ) -> list[Duty]:
     """`attributes`: the instance's metadata, or nothing until it is read."""
+    quota = attributes.get("quorate-etcd-quota", "")
     return [
         Duty(
             "defragmentation",
@@ -43,6 +45,7 @@ def upkeep_duties(
             when=lambda: attributes,
             report=lambda _: {"defragmentation": defragmentation.report} if attributes else {},
         ),
+        Duty("etcd quota", lambda: follow_quota(quota), when=lambda: quota, exclusive=True),
         Duty("disarming NOSPACE", lambda: etcd and disarm(etcd), when=lambda: view["role"] == "leader"),
     ]
 
