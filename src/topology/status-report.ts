@@ -142,7 +142,7 @@ export const statusReport = z.object({
   /** Only from the seed of a restore: whether it runs on the restored data, and has checked it. */
   restored: z.boolean().optional(),
   /** Only from the seed of a restore: the members whose HashKV equals its own. */
-  sameHash: names.nullish(),
+  sameHash: names.nullish().catch(null),
   /** The versions that its components have reached; null while one changes. Absent from reports of earlier versions. */
   versions: z
     .partialRecord(z.enum(["controlPlane", "kubelet", "etcd"]), reason.nullable())

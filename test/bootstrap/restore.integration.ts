@@ -90,6 +90,12 @@ describe("C5: a seed on the disk of a real etcd member that was killed", () => {
     patience,
   );
 
+  test("R17: a member that had no name yet when it was listed is not among those that agree", async () => {
+    // It answers at the address of b, as a learner does that is started and promoted between the list and the comparison.
+    await etcd.etcdctl("b", "member", "add", "c", "--learner", `--peer-urls=https://${etcd.hostOf("b")}:2390`);
+    expect(await seed({})).toEqual(["b"]);
+  });
+
   test("halts if the data is older than the plan says, or is missing", async () => {
     expect(await seed(order(4, 3, 9e14))).toMatch(/^halt: the data has revision \d+, and the plan says/);
     await mkdir(join(mount, "data"));

@@ -210,7 +210,8 @@ export class ControlPlaneLab {
     const words = voters.map(async (name) => {
       const kubelet = await inside(this.place, await this.instance(name), kubeletLog[this.players]).catch(String);
       const console = (await this.lastBoot(name)).trimEnd().split("\n").slice(-consoleLines);
-      return [`${name} has said:`, ...console, "and its kubelet:", kubelet].join("\n");
+      const report = this.bench.cloud.guestAttributes(name)["quorate/status"];
+      return [`${name} has said:`, ...console, "and its kubelet:", kubelet, `and has reported: ${report}`].join("\n");
     });
     return (await Promise.all(words)).join("\n");
   }

@@ -37,7 +37,8 @@ class RestoredEtcd(Etcd):
         """Returns the names of the voters whose HashKV equals this member's at one revision (R17)."""
         own = self._call("maintenance/hashkv", {}, _SLOW)
         same: list[str] = []
-        for member in self.members():
+        # A member that starts during the comparison is listed without its name.
+        for member in (each for each in self.members() if each.name and not each.learner):
             with suppress(OSError):
                 other = RestoredEtcd(member.host)._call("maintenance/hashkv", {"revision": own["hash_revision"]}, _SLOW)
                 if all(own.get(key) == other.get(key) for key in ("hash", "compact_revision")):
