@@ -8,11 +8,12 @@ from typing import Any
 from quorate import tls
 from quorate.agent import listing
 from quorate.agent.duty import Duty
-from quorate.agent.loop import PERIOD
 from quorate.kubeadm.configuration import ADMIN
 
 # The report has room for a few names of each kind.
 _MOST = 5
+# In seconds. The metrics have some megabytes.
+_EVERY = 120
 
 
 def obstacle_duties(ready: bool) -> list[Duty]:
@@ -21,7 +22,7 @@ def obstacle_duties(ready: bool) -> list[Duty]:
         Duty(
             "boot disk", lambda: shutil.disk_usage("/var/lib").free >> 20, report=lambda free: {"bootDiskFreeMiB": free}
         ),
-        Duty("obstacles", _find, 12 * PERIOD, lambda: ready, lambda found: {"obstacles": found}),
+        Duty("obstacles", _find, _EVERY, lambda: ready, lambda found: {"obstacles": found}),
     ]
 
 
