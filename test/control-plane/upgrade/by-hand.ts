@@ -2,7 +2,8 @@ import type { ControlPlaneLab } from "../control-plane-lab.ts";
 import { inside } from "../inside.ts";
 
 /** What kubeadm misses where no container runs. */
-const ignored = "CreateJob,ControlPlaneNodesReady,ImagePull,SystemVerification,CRI,ContainerRuntimeVersion";
+const ignored =
+  "CoreDNSUnsupportedPlugins,CoreDNSMigration,CreateJob,ControlPlaneNodesReady,ImagePull,SystemVerification,CRI,ContainerRuntimeVersion";
 
 /** Upgrades a replica in a namespace as kubeadm's guide says. */
 export async function upgradeByHand(

@@ -32,10 +32,11 @@ const [old, emulating, next, nextEtcd] = ["1.36.3", "1.37.3/1.36.3", "1.37.3", "
     return upgrades;
   }
 
-  async function expectNothingLost(): Promise<void> {
+  /** After an outage, informers list again and so skip events. They must still end at the current state. */
+  async function expectNothingLost(hadOutage = false): Promise<void> {
     const present = await lab.clients.stop();
     expect(await historyFlaws(lab.clients.history, present)).toEqual(flawless);
-    expect(await informers?.stop()).toMatchObject({ lost: [], stale: [] });
+    expect(await informers?.stop()).toMatchObject({ stale: [], ...(!hadOutage && { lost: [] }) });
   }
 
   test(
@@ -51,7 +52,7 @@ const [old, emulating, next, nextEtcd] = ["1.36.3", "1.37.3/1.36.3", "1.37.3", "
       ]);
       for (const version of [old, emulating, old, emulating, next, nextEtcd]) await upgrades.to(version);
       expect(await upgrades.etcdOn("life-b")).toBe("3.7.5");
-      await expectNothingLost();
+      await expectNothingLost(true);
     },
     2 * patience,
   );
