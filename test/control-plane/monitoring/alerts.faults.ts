@@ -65,7 +65,7 @@ const bloat = (mebibytes: number) =>
   on(
     "life-b",
     `for _ in $(seq 400); do
-        [ $(stat -c %s /var/lib/quorate-etcd/data/member/snap/db) -lt ${mebibytes * 2 ** 20} ] || break
+        [ $(${etcdctl} endpoint status -w json | jq '.[0].Status.dbSize') -lt ${mebibytes * 2 ** 20} ] || break
         yes | head -c 1M | ${etcdctl} put /ballast 2>&1 | grep -q 'space exceeded' && break
       done; true`,
   );
@@ -251,7 +251,7 @@ withNamespaces("C6: real Prometheus and Alertmanager see faults of a real cluste
     async () => {
       const write = () => lab.clients.kubectl("create", "configmap", "after-nospace");
       const pages = await pagesOf(async () => {
-        await bloat(85);
+        await bloat(84);
         await fires("QuorateDatabaseNearQuota");
         await bloat(200);
         await fires("QuorateEtcdAlarm", { alarm: "NOSPACE" });
