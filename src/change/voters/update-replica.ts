@@ -200,11 +200,12 @@ function updateReplica(situation: Situation, fleet: Fleet, replica: Instance, ke
 }
 
 function titleWithVersion(was: Instance, is: Instance, fleet: Fleet): string {
-  const version = [versionTitle(was, is, fleet), quotaTitle(was, is)].filter(Boolean).join("; ");
+  const [first, ...parts] = [versionTitle(was, is, fleet), quotaTitle(was, is)].filter((part) => part !== undefined);
   const other = titleFor(was, is);
-  if (version === "") return other;
+  if (first === undefined) return other;
   const changesMore = !was.running || was.machineType !== is.machineType || was.apiServer !== is.apiServer;
-  return changesMore ? `${version}; ${other.charAt(0).toLowerCase()}${other.slice(1)}` : version;
+  const rest = changesMore ? [...parts, other] : parts;
+  return [first, ...rest.map((part) => `${part.charAt(0).toLowerCase()}${part.slice(1)}`)].join("; ");
 }
 
 function titleFor(
