@@ -106,8 +106,9 @@ const [old, emulating, next, nextEtcd] = ["1.36.3", "1.37.3/1.36.3", "1.37.3", "
       const pools = { general: { size: 1, zones: ["europe-west1-b"] } };
       const upgrades = await create("machines", { zones: "bcd", podNetwork: "flannel", pools, backupBucket });
       await lab.clients.kubectl("create", "deployment", "web", `--image=${debianImage}`, "--", ...webServer);
+      const failed = [];
       for (const version of [emulating, old, emulating, next, nextEtcd]) {
-        expect(await upgrades.to(version)).toEqual([]);
+        failed.push(...(await upgrades.to(version)));
         await untilReady(lab, 1, "pods", "--selector=app=web");
         const [pod = ""] = await fields(lab, "status.podIP", "pods", "--selector=app=web");
         await lab.until(
@@ -121,6 +122,7 @@ const [old, emulating, next, nextEtcd] = ["1.36.3", "1.37.3/1.36.3", "1.37.3", "
       ).toContain("registry.k8s.io/kube-proxy:v1.37.3");
       expect(await upgrades.etcdOn("life-d")).toBe("3.7.5");
       await expectNothingLost();
+      expect(failed).toEqual([]);
     },
     4 * patience,
   );
