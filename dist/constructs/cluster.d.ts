@@ -30,9 +30,13 @@ export type ClusterDocument = {
      */
     readonly region: string;
     /**
-     * Full version x.y.z.
+     * Full version x.y.z. Changing it upgrades the cluster, by at most one minor.
      */
     readonly kubernetesVersion: string;
+    /**
+     * The full version before an upgrade to a new minor. While it is set, the upgrade can be reverted. Removing it commits the upgrade.
+     */
+    readonly emulatedVersion?: string;
     /**
      * Image family of the replicas. Another family replaces them, one at a time. Arm machines use the Arm image of the same release.
      * @default "debian-cloud/debian-12"
@@ -354,6 +358,14 @@ export type ClusterDocument = {
        */
       readonly topology?: "stacked";
       /**
+       * Full version x.y.z. Changing it upgrades etcd, and a new minor cannot be reverted. Default: the version that the cluster runs.
+       */
+      readonly version?: string;
+      /**
+       * Size of the database at which etcd refuses writes, from 100Mi to 32Gi. Changing it restarts one member at a time. Default: 8Gi.
+       */
+      readonly quota?: string;
+      /**
        * Reads are linearizable. They cannot be turned off.
        * @default true
        */
@@ -414,6 +426,14 @@ export type ClusterDocument = {
          */
         readonly machineType?: string;
       }>;
+      /**
+       * Full version x.y.z. Changing it upgrades etcd, and a new minor cannot be reverted. Default: the version that the cluster runs.
+       */
+      readonly version?: string;
+      /**
+       * Size of the database at which etcd refuses writes, from 100Mi to 32Gi. Changing it restarts one member at a time. Default: 8Gi.
+       */
+      readonly quota?: string;
       /**
        * Reads are linearizable. They cannot be turned off.
        * @default true
@@ -555,6 +575,32 @@ export type ClusterDocument = {
        */
       readonly volumeSnapshots?: boolean;
       /**
+       * Metrics, alerts and a dashboard. `{}` turns them on. Without this key there are none.
+       */
+      readonly monitoring?: {
+        /**
+         * Whether Quorate installs Prometheus, Alertmanager and Grafana. false: it only opens the metrics port, for a Prometheus of your own.
+         * @default true
+         */
+        readonly install?: boolean;
+        /**
+         * Private ranges that may reach the metrics port, besides the cluster's nodes and pods.
+         * @default []
+         */
+        readonly allowedCidrs?: ReadonlyArray<string>;
+        /**
+         * Address of kube-prometheus-stack, for a mirror. Version and digest are pinned.
+         * @default "https://prometheus-community.github.io/helm-charts/kube-prometheus-stack"
+         */
+        readonly chart?: string;
+        /**
+         * Helm values on top of Quorate's: maps are merged, and lists are appended. They are not secret.
+         * @default {}
+         */
+        readonly values?: {
+        };
+      };
+      /**
        * Helm charts that Quorate installs, upgrades and removes, as cluster-admin.
        * @default []
        */
@@ -671,7 +717,7 @@ type Filled<T> = T extends readonly (infer E)[]
 
 /** Keys that stay absent where the file leaves them out. */
 type WithoutDefault =
-  | ("size" | "autoscale" | "serviceAccount" | "rollout")
-  | ("backup" | "volumeSnapshots" | "acceptDowngradeFrom" | "mirrors" | "packages" | "images" | "checksums")
+  | ("size" | "autoscale" | "serviceAccount" | "rollout" | "emulatedVersion" | "version")
+  | ("monitoring" | "quota" | "backup" | "volumeSnapshots" | "acceptDowngradeFrom" | "mirrors" | "packages" | "images" | "checksums")
   | ("apiServer" | "groupsClaim" | "certificateAuthority" | "webhook")
   | ("users" | "userGroups" | "verbs" | "namespaces" | "nonResourceURLs" | "group" | "resources" | "resourceNames");
