@@ -77,7 +77,7 @@ test("compiled code is kept for the user alone, is used again, and is made anew 
   expect(validate()).toEqual(first);
   expect(statSync(file).ino).toBe(ino);
 
-  writeFileSync(file, bytes.fill(0, bytes.length / 2));
+  writeFileSync(file, bytes.fill(0, Math.floor(bytes.length / 2)));
   expect(validate()).toEqual(first);
   expect(statSync(file).ino).not.toBe(ino);
   expect(readFileSync(file).length).toBeGreaterThan(bytes.length / 2);

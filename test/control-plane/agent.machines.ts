@@ -30,7 +30,7 @@ const replicas = ["life-b", "life-c", "life-d"];
     lab = await ControlPlaneLab.open("machines");
     lab.bench.tolerateRateLimit();
     await lab.bench.write({ zones: wanted.zones });
-    expect(await apply(join(folder, "released/src/cli.ts")).ended).toMatchObject({ code: 0 });
+    await succeeds(join(folder, "released/src/cli.ts"));
     await lab.clients.start();
     await lab.bench.write(wanted);
   }, patience);
@@ -41,6 +41,10 @@ const replicas = ["life-b", "life-c", "life-d"];
 
   const apply = (program: string) =>
     lab.bench.startOther(program, ["apply", "cluster.yaml", "--yes", "--gate-timeout", "300"], patience);
+  const succeeds = async (program: string) => {
+    const { code, stdout, stderr } = await apply(program).ended;
+    expect(code === 0 ? "" : `exit code ${code}: ${stdout}${stderr}`).toBe("");
+  };
   const agents = () => Promise.all(replicas.map(async (name) => (await lab.report(name))["agent"]));
   const nodes = (field: string) =>
     lab.clients.kubectl(
@@ -88,7 +92,7 @@ const replicas = ["life-b", "life-c", "life-d"];
       await killed.until("life-c is told", () => told.call);
       await killed.kill();
       told.cut();
-      expect(await apply(changed).ended).toMatchObject({ code: 0 });
+      await succeeds(changed);
       expect(await agents()).toEqual(replicas.map(() => agentOf(changedScript())));
       expect(await nodeAgents()).toBe(agentOf(changedScript()));
       expect(await processes()).toEqual(before);
