@@ -1,9 +1,22 @@
 import type { ControlPlaneLab } from "../control-plane-lab.ts";
 import { inside } from "../inside.ts";
 
-/** What kubeadm misses where no container runs. */
-const ignored =
-  "CoreDNSUnsupportedPlugins,CoreDNSMigration,CreateJob,ControlPlaneNodesReady,ImagePull,SystemVerification,CRI,ContainerRuntimeVersion";
+const settings = {
+  // What kubeadm misses where no container runs.
+  ignorePreflightErrors: [
+    ...["CoreDNSUnsupportedPlugins", "CoreDNSMigration", "CreateJob", "ControlPlaneNodesReady"],
+    ...["ImagePull", "SystemVerification", "CRI", "ContainerRuntimeVersion"],
+  ],
+  patches: { directory: "/var/lib/quorate/replica-patches" },
+};
+const configuration = JSON.stringify({
+  apiVersion: "kubeadm.k8s.io/v1beta4",
+  kind: "UpgradeConfiguration",
+  apply: settings,
+  node: settings,
+  // As at the cluster's creation. The startup probes follow from it, and kubeadm does not store it.
+  timeouts: { controlPlaneComponentHealthCheck: "10m0s" },
+});
 
 /** Upgrades a replica in a namespace as kubeadm's guide says. */
 export async function upgradeByHand(
@@ -13,8 +26,10 @@ export async function upgradeByHand(
   isFirst: boolean,
 ): Promise<void> {
   const staged = `/usr/local/lib/quorate/kubernetes/${version}`;
-  const command = isFirst ? `apply v${version} --yes` : "node";
-  const upgrade = `${staged}/kubeadm upgrade ${command} --ignore-preflight-errors=${ignored} --patches=/var/lib/quorate/replica-patches`;
-  const script = `set -e; ${upgrade} >&2; cp --remove-destination ${staged}/kube* /usr/bin; systemctl restart kubelet`;
+  const script = `set -e
+    echo '${configuration}' >/tmp/upgrade.yaml
+    ${staged}/kubeadm upgrade ${isFirst ? `apply v${version} --yes` : "node"} --config=/tmp/upgrade.yaml >&2
+    cp --remove-destination ${staged}/kube* /usr/bin
+    systemctl restart kubelet`;
   await inside(lab.place, await lab.instance(name), script);
 }
