@@ -2,10 +2,10 @@
 
 import glob
 import json
+import os
 import re
 import shutil
 import tempfile
-from contextlib import suppress
 
 from quorate import tls
 from quorate.etcd.manifest import MANIFESTS
@@ -96,8 +96,11 @@ def _render(settings: Settings, configuration: str, folder: str) -> dict[str, st
 
 def _cluster_configuration() -> str:
     """Returns what `kubeadm upgrade` would use: it has the settings of the release that has created the cluster."""
-    with suppress(OSError):
+    try:
         write_file(_SAVED, tls.api_client(ADMIN).call("GET", KUBEADM_CONFIG)["data"]["ClusterConfiguration"])
+    except OSError as error:
+        if not os.path.exists(_SAVED):
+            raise OSError(f"cannot read the ConfigMap kubeadm-config: {error}") from error
     return read_existing(_SAVED)
 
 
