@@ -10,7 +10,7 @@ import { clusterName, projectId, regionName } from "./file/names.ts";
 import { network } from "./file/network.ts";
 import { terraform } from "./file/terraform.ts";
 import { onlyValue, refusals } from "./file/value-refusal.ts";
-import { kubernetesPattern, kubernetesVersionProblem } from "./file/versions.ts";
+import { emulatedVersionProblem, kubernetesPattern, kubernetesVersionProblem } from "./file/versions.ts";
 import { workers } from "./file/workers.ts";
 
 /** The shape of a cluster file. What concerns two fields at once is in rules/, and the JSON Schema does not know it. */
@@ -42,7 +42,7 @@ export const clusterFile = z
           pattern: kubernetesPattern,
           examples: ["1.36.3"],
         }),
-        emulatedVersion: text(kubernetesVersionProblem, {
+        emulatedVersion: text(emulatedVersionProblem, {
           title: "Emulated version",
           description:
             "The full version before an upgrade to a new minor. While it is set, the upgrade can be reverted. Removing it commits the upgrade.",

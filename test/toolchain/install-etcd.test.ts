@@ -7,7 +7,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, test } from "@jest/globals";
 import { etcdReleaseFor, provideEtcd } from "../../src/adapters/toolchain/install-etcd.ts";
-import { oldestEtcdPatches } from "../../src/cluster/releases/releases.ts";
+import { etcdReleases } from "../../src/cluster/releases/releases.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "quorate-etcd-mirror-"));
 const pinnedEtcd = etcdReleaseFor("3.6.16");
@@ -47,6 +47,6 @@ test("C4: a folder in QUORATE_ETCD that lacks a program is refused", async () =>
   });
 });
 
-test.each(Object.keys(oldestEtcdPatches))("C4: a backup of etcd 3.%s is drilled with that minor", (minor) => {
+test.each(Object.keys(etcdReleases))("C4: a backup of etcd 3.%s is drilled with that minor", (minor) => {
   expect(etcdReleaseFor(`3.${minor}.20`).version).toMatch(new RegExp(`^3\\.${minor}\\.`));
 });

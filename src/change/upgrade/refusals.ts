@@ -52,8 +52,8 @@ function kubernetesRefusal({ replicas, pools = [] }: Topology, wanted: Instance)
   }
   if (minorOf(effectiveVersion(wanted)) >= minorOf(newest)) return undefined;
   return refuse(
-    `Kubernetes cannot go back from ${newest} to ${asked}: that upgrade is committed`,
-    `Set kubernetesVersion back to ${newest}, without emulatedVersion. Or keep this file, and restore a backup from before the upgrade with \`quorate restore\``,
+    `Kubernetes cannot go back from ${newest} to ${asked}: its kubelets and its data are of that minor`,
+    `Keep kubernetesVersion at ${newest}, without emulatedVersion. To undo an upgrade, write the old version and restore a backup of it with \`quorate restore\``,
     kubernetesPath,
   );
 }

@@ -5,11 +5,8 @@ import { systemClock } from "../../adapters/system.ts";
 import type { ClusterSpec } from "../../cluster/cluster-spec.ts";
 import { hasErrors } from "../../cluster/diagnostic.ts";
 import { setVersions } from "../../cluster/edit/set-versions.ts";
-import { etcdVersionProblem, kubernetesVersionProblem } from "../../cluster/file/versions.ts";
 import { printable } from "../../cluster/printable.ts";
-import { diagnose, type Problem } from "../../cluster/problem.ts";
-import { type FileVersions, fileVersions, movedTo, nextRelease } from "../../cluster/releases/next-versions.ts";
-import { minors, newestOf } from "../../cluster/releases/releases.ts";
+import { fileVersions } from "../../cluster/releases/next-versions.ts";
 import type { Plan } from "../../plan/plan.ts";
 import { compareSpecs } from "../../propose/compare-specs.ts";
 import { propose } from "../../propose/propose.ts";
@@ -19,6 +16,7 @@ import { type Screen, tellDiagnostics } from "../screen.ts";
 import { ClusterLook } from "../status/cluster-look.ts";
 import { whileWaiting } from "../terminal/while-waiting.ts";
 import { editFile, tellNext } from "./edit-file.ts";
+import { wantedVersions } from "./wanted-versions.ts";
 
 export interface UpgradeOptions {
   /** The version is etcd's. */
@@ -39,13 +37,8 @@ export async function upgrade(
   const file = await readClusterFile(path);
   if (isBad(file)) return refuse(file, file.diagnostics, screen);
   const present = fileVersions(specOf(file));
-  const versions = wantedVersions(present, version?.replace(/^v/, ""), options);
-  if ("code" in versions)
-    return refuse(
-      file,
-      [diagnose(versions, file.source.positionOf(["spec", options.etcd ? "etcd" : "kubernetesVersion"]))],
-      screen,
-    );
+  const versions = wantedVersions(present, version, options);
+  if ("code" in versions) return refuse(file, [{ severity: "error", ...versions }], screen);
   const edit = (text: string, name: string) => setVersions(text, name, versions);
   const edited = edit(file.text, file.file);
   if ("refused" in edited) return refuse(file, edited.refused, screen);
@@ -69,22 +62,6 @@ export async function upgrade(
   if (live !== undefined && found.length === 0) screen.print("The cluster reports nothing that stands in the way.\n");
   tellNext(path, options.dryRun, screen);
   return 0;
-}
-
-function wantedVersions(
-  present: FileVersions,
-  version: string | undefined,
-  { etcd, commit }: UpgradeOptions,
-): FileVersions | Problem {
-  if (etcd) return etcdVersionProblem(version ?? "") ?? { ...present, etcdVersion: version };
-  const { kubernetesVersion, emulatedVersion } = present;
-  const minor = minors.find((each) => version === `1.${each}`);
-  // An upgrade that is still emulated comes before the next one.
-  const next = emulatedVersion === undefined && !commit ? nextRelease(kubernetesVersion) : undefined;
-  const wanted = minor === undefined ? (version ?? next ?? kubernetesVersion) : newestOf(minor);
-  return (
-    kubernetesVersionProblem(wanted) ?? { ...movedTo(present, wanted), ...(commit && { emulatedVersion: undefined }) }
-  );
 }
 
 /** Returns the plan on the stored state and the replicas' reports; undefined, with a note, if they cannot be read. */

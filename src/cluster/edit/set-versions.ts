@@ -61,8 +61,10 @@ function splices(text: string, was: FileVersions, is: FileVersions): Splice[] {
   const addEtcd = (): Splice => {
     const [first] = isMap(etcd) ? etcd.items : [];
     if (first === undefined) return below(`etcd: { version: ${is.etcdVersion} }`);
-    const separator = isMap(etcd) && etcd.flow ? ", " : eol + indentOf(first);
-    return insertion(rangeOf(first.key)[0], `version: ${is.etcdVersion}${separator}`);
+    const line = `version: ${is.etcdVersion}`;
+    if (isMap(etcd) && etcd.flow) return insertion(rangeOf(first.key)[0], `${line}, `);
+    // Above the first key's comment.
+    return insertion(lineEnd(text, rangeOf(pairOf(spec, "etcd")?.key)[1]), eol + indentOf(first) + line);
   };
   const edits: Record<keyof FileVersions, () => Splice> = {
     kubernetesVersion: () => replace(anchor, is.kubernetesVersion),

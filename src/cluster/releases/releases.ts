@@ -64,10 +64,13 @@ export type Minor = keyof typeof kubernetesReleases;
 export const minors = Object.keys(kubernetesReleases).map(Number) as readonly Minor[];
 
 /**
- * The oldest accepted patch release of each minor of etcd 3, from its changelog. 3.6.14 has the fixes for stale reads and for TLS
+ * The oldest accepted and the newest known patch release of each minor of etcd 3. 3.6.14 has the fixes for stale reads and for TLS
  * handshakes without a time-out, and an upgrade to 3.7 needs 3.6.11.
  */
-export const oldestEtcdPatches: Readonly<Record<number, number>> = { 6: 14, 7: 0 };
+export const etcdReleases: Readonly<Record<number, { readonly oldest: number; readonly patch: number }>> = {
+  6: { oldest: 14, patch: 18 },
+  7: { oldest: 0, patch: 5 },
+};
 
 /** Returns the second number of a version such as 1.36.3 or 1.36. */
 export function minorOf(version: string): Minor {

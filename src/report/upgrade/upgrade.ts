@@ -1,5 +1,5 @@
 import { backupsOf } from "../../backup/state.ts";
-import { compareVersions, minorOf } from "../../cluster/releases/releases.ts";
+import { compareVersions, minorOf, newestOf } from "../../cluster/releases/releases.ts";
 import { allInstances } from "../../topology/fleet.ts";
 import type { Instance, Topology } from "../../topology/topology.ts";
 import { controlPlaneVersion, effectiveVersion, isUpgrade, kubeletVersion } from "../../topology/upgrade/versions.ts";
@@ -16,8 +16,8 @@ interface VersionChange {
 export function versionChanges(from: Topology, to: Topology): readonly VersionChange[] {
   return [kubernetesChange(from, to), etcdChange(from, to)].flatMap((change) => {
     if (change === undefined) return [];
-    const { phrase, does, wayBack, advice } = change;
-    const notes = [wayBack, backupsOf(to) === undefined && "the cluster has no backups", advice].filter(Boolean);
+    const { phrase, does, wayBack, doubt, advice } = change;
+    const notes = [wayBack, backupsOf(to) === undefined && "the cluster has no backups", doubt, advice].filter(Boolean);
     const text = `${does}${wayBack ? "" : ", with no way back but a restore"}${notes.length > 0 ? `: ${notes.join("; ")}` : ""}`;
     return [{ phrase, stake: { kind: wayBack ? "upgrade" : "noWayBack", text } }];
   });
@@ -28,13 +28,17 @@ interface Change {
   readonly does: string;
   /** Absent: there is none. */
   readonly wayBack?: string;
+  readonly doubt?: string;
   readonly advice?: string;
 }
 
 const revert = "reverting this change rolls it back";
 
-function kubernetesChange({ replicas }: Topology, { replicas: [is] }: Topology): Change | undefined {
-  if (is === undefined) return undefined;
+function kubernetesChange({ replicas }: Topology, to: Topology): Change | undefined {
+  const [is] = to.replicas;
+  // A plan that leaves the versions mixed, such as a defragmentation, does not change them.
+  const isMixed = new Set(to.replicas.map((each) => `${controlPlaneVersion(each)} ${kubeletVersion(each)}`)).size > 1;
+  if (is === undefined || isMixed) return undefined;
   const was = replicas.find((each) => controlPlaneVersion(each) !== controlPlaneVersion(is));
   const next = controlPlaneVersion(is);
   if (was === undefined) {
@@ -49,7 +53,11 @@ function kubernetesChange({ replicas }: Topology, { replicas: [is] }: Topology):
   const way = `Kubernetes from ${controlPlaneVersion(was)} to ${next}`;
   if (!isUpgrade(withoutEtcd(was), withoutEtcd(is)))
     return { phrase: `roll back ${way}`, does: `Rolls back ${way}`, wayBack: "no data is lost" };
-  const upgrade = { phrase: `upgrade ${way}`, does: `Upgrades ${way}` };
+  const known = newestOf(minorOf(is.kubernetesVersion));
+  const doubt = compareVersions(is.kubernetesVersion, known) > 0 && {
+    doubt: `check that this release exists, because Quorate knows none after ${known}`,
+  };
+  const upgrade = { phrase: `upgrade ${way}`, does: `Upgrades ${way}`, ...doubt };
   if (minorOf(effectiveVersion(was)) === minorOf(effectiveVersion(is)))
     return {
       ...upgrade,

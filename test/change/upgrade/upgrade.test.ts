@@ -6,6 +6,7 @@ import type { Health } from "../../../src/plan/health.ts";
 import type { Plan } from "../../../src/plan/plan.ts";
 import { compareSpecs } from "../../../src/propose/compare-specs.ts";
 import { headlineOf, verdictOf } from "../../../src/report/phrase/risk.ts";
+import { versionChanges } from "../../../src/report/upgrade/upgrade.ts";
 import { observe } from "../../../src/topology/observe.ts";
 import type { Topology } from "../../../src/topology/topology.ts";
 import { applied } from "../../kit/cluster/applied.ts";
@@ -113,6 +114,7 @@ describe("R18: the verdict says whether there is a way back", () => {
     ["1.37.3/1.36.3", "1.37.3", "danger", "Commits the upgrade to Kubernetes 1.37.3, with no way back but a restore"],
     ["1.37.3/1.36.3", "1.36.3", "caution", "Rolls back Kubernetes from 1.37.3 emulating 1.36 to 1.36.3"],
     ["1.36.3", "1.36.3 etcd 3.7.5", "danger", "Upgrades etcd from 3.6.16 to 3.7.5, with no way back but a restore"],
+    ["1.37.3", "1.37.33", "caution", "check that this release exists, because Quorate knows none after 1.37.3"],
     ["1.36.3", "1.36.3 etcd 3.6.18", "caution", "reverting this change rolls it back"],
   ])("%s → %s", (from, to, level, text) => {
     expect(verdictOf(plan(from, to))).toMatchObject({ level, text: expect.stringContaining(text) });
@@ -168,6 +170,10 @@ describe("in the middle of an upgrade", () => {
     const added = steps.find(({ kind }) => kind === "add-replica");
     expect(added?.after?.replicas[0]).toMatchObject({ name: "prod-b", kubernetesVersion: "1.36.3" });
     expect(steps.at(-1)?.after?.replicas).toMatchObject(Array(3).fill({ kubernetesVersion: "1.37.3" }));
+  });
+
+  test("a plan that leaves the versions as they are says nothing of them", () => {
+    expect(versionChanges(firstUpgraded, firstUpgraded)).toEqual([]);
   });
 
   test("a stopped replica starts with the version that it has", () => {

@@ -29,9 +29,9 @@ describe.each([
     ["  emulatedVersion: 1.36.3\n  kubernetesVersion: 1.37.3\n", "1.36.3", line],
     [line, "1.36.3 etcd 3.7.5", `${line}  etcd: { version: 3.7.5 }\n`],
     [
-      `${line}  etcd:\n    quorumReads: true\n`,
+      `${line}  etcd:\n    # Always.\n    quorumReads: true\n`,
       "1.36.3 etcd 3.7.5",
-      `${line}  etcd:\n    version: 3.7.5\n    quorumReads: true\n`,
+      `${line}  etcd:\n    version: 3.7.5\n    # Always.\n    quorumReads: true\n`,
     ],
     [
       `${line}  etcd: { quorumReads: true }\n`,

@@ -53,7 +53,7 @@ test("the commit is proposed only after the soak", async () => {
 
 test("a token that may not open pull requests fails the job with the remedy, and the next run continues", async () => {
   await open("1.37.3");
-  const { stdout } = await run("refused", { permissions: { contents: "write", "pull-requests": "read" } });
-  expect(stdout).toContain("let GitHub Actions create pull requests");
+  const { summary } = await run("refused", { permissions: { contents: "write", "pull-requests": "read" } });
+  expect(summary).toContain("let GitHub Actions create pull requests");
   await run("changes");
 }, 120_000);

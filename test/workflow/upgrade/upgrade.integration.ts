@@ -65,7 +65,6 @@ test(
 test(
   "R11: killed after every change of metadata, the upgrade continues to its end",
   async () => {
-    const { mark } = bench;
     const killed: string[] = [];
     while (killed.length < 20) {
       const held = bench.barrier.hold("after", ({ path }) => path.includes("setMetadata"));
@@ -81,7 +80,7 @@ test(
     }
     expect(killed.slice(0, 6)).toEqual([..."bcdbcd"].map((zone) => `life-${zone}`));
     expect(running()).toEqual(Array(3).fill({ controlPlane: "1.37.3", kubelet: "1.37.3", etcd: "3.6.16" }));
-    expect(judgeJournal(bench.journal(mark))).toEqual([]);
+    expect(judgeJournal(bench.journal(), { cluster: "life" }).violations).toEqual([]);
     expect(await bench.quorate(["plan", "cluster.yaml", "--verify", "--detailed-exitcode"])).toMatchObject({ code: 0 });
   },
   2 * patience,
