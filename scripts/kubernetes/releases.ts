@@ -1,4 +1,4 @@
-import { execFile } from "node:child_process";
+import { execFile, spawnSync } from "node:child_process";
 import { mkdir, readdir, rename, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { promisify } from "node:util";
@@ -20,6 +20,8 @@ interface Options {
 
 /** Two real patch releases that need no build. */
 export const PATCH_RELEASES = ["1.34.0", "1.34.3"] as const;
+/** False if they cannot be installed, so that their tests are skipped. */
+export const hasPatchReleases = spawnSync("micromamba", ["--version"]).status === 0;
 const condaBuild = "h6950dcc_0";
 
 /** Folders with programs, by their version of Kubernetes or etcd. */

@@ -30,3 +30,8 @@ runs:
     # No package's install script runs but that of `node`, which puts the program of that version in its place.
     - run: npm ci --ignore-scripts && npm rebuild node
       shell: bash
+    # Two patch releases of Kubernetes come from conda-forge.
+    - run: |
+        "$CONDA/bin/conda" create --yes --quiet --prefix "$RUNNER_TEMP/micromamba" --override-channels --channel conda-forge micromamba
+        sudo ln -s "$RUNNER_TEMP/micromamba/bin/micromamba" /usr/local/bin/
+      shell: bash

@@ -1,5 +1,5 @@
 import { afterAll, describe, expect, test } from "@jest/globals";
-import { ensurePatchReleases, PATCH_RELEASES } from "../../../scripts/kubernetes/releases.ts";
+import { ensurePatchReleases, hasPatchReleases, PATCH_RELEASES } from "../../../scripts/kubernetes/releases.ts";
 import { canMakeNamespaces } from "../../kit/local-cloud/namespace-cloud.ts";
 import { ControlPlaneLab, patience } from "../control-plane-lab.ts";
 import { flawless, historyFlaws } from "../history-flaws.ts";
@@ -21,7 +21,7 @@ const webhook = {
 };
 
 // Without root there are no namespaces.
-(canMakeNamespaces ? describe : describe.skip)("a real control plane of one replica", () => {
+(canMakeNamespaces && hasPatchReleases ? describe : describe.skip)("a real control plane of one replica", () => {
   let lab: ControlPlaneLab;
   afterAll(() => lab?.close(), patience);
 

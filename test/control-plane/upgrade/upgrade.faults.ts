@@ -1,5 +1,10 @@
 import { afterEach, describe, expect, test } from "@jest/globals";
-import { ensureNextReleases, ensurePatchReleases, type Releases } from "../../../scripts/kubernetes/releases.ts";
+import {
+  ensureNextReleases,
+  ensurePatchReleases,
+  hasPatchReleases,
+  type Releases,
+} from "../../../scripts/kubernetes/releases.ts";
 import { debianImage } from "../../../scripts/machine-image/container-images.ts";
 import type { Wanted } from "../../kit/cluster/cluster-text.ts";
 import { backupBucket } from "../../kit/local-cloud/backups.ts";
@@ -73,7 +78,7 @@ const [old, emulating, next, nextEtcd] = ["1.36.3", "1.37.3/1.36.3", "1.37.3", "
     patience,
   );
 
-  test(
+  (hasPatchReleases ? test : test.skip)(
     "three replicas: a patch release, during which one is replaced",
     async () => {
       const upgrades = await create("namespaces", { zones: "bcd" }, "1.34.0", await ensurePatchReleases(options));
