@@ -49,7 +49,8 @@ export async function observeLive(workspace: Workspace, storage: Storage, wanted
     const plan = await workspace.plan(topology);
     const prior = usable(plan.priorResources);
     const read: Topology | null = observeState(prior, wanted);
-    if (read === null && wanted && observeRemains(prior, wanted) !== null) throw allGone([]);
+    // The remains of a cluster can look like an interrupted creation, but the stored state shows that it had instances.
+    if ((read === null || isBegun(read)) && wanted && observeRemains(prior, wanted) !== null) throw allGone([]);
     const refreshed: Topology | null = read && (await workspace.adopt(read, withoutInstance(prior)));
     if (sameTopology(refreshed, topology) || refreshes === mostRefreshes) {
       const vacant = isVacant(topology);

@@ -26,7 +26,9 @@ export function upgrade(world: World, machine: Machine, ms: number): void {
 }
 
 export function versionsReport(world: World, machine: Machine): Partial<StatusReport> {
-  const { phase, versions } = world.replicas.get(machine.id) ?? {};
+  const { phase, versions, agent } = world.replicas.get(machine.id) ?? {};
+  // A legacy agent knows nothing of upgrades.
+  if (agent?.hash === undefined) return {};
   const absent = missing(announced(machine));
   return {
     versions: phase === "running" ? (versions ?? {}) : {},

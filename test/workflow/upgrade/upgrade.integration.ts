@@ -13,10 +13,12 @@ const wanted = {
 } as const;
 const apply = (seconds = "60") => ["apply", "cluster.yaml", "--yes", "--gate-timeout", seconds];
 let bench: Workbench;
+let created: number;
 
 beforeAll(async () => {
   bench = await Workbench.open();
   await bench.apply(wanted);
+  created = bench.mark;
 }, patience);
 afterAll(() => bench.close());
 
@@ -80,7 +82,7 @@ test(
     }
     expect(killed.slice(0, 6)).toEqual([..."bcdbcd"].map((zone) => `life-${zone}`));
     expect(running()).toEqual(Array(3).fill({ controlPlane: "1.37.3", kubelet: "1.37.3", etcd: "3.6.16" }));
-    expect(judgeJournal(bench.journal(), { cluster: "life" }).violations).toEqual([]);
+    expect(judgeJournal(bench.journal(), { cluster: "life", created }).violations).toEqual([]);
     expect(await bench.quorate(["plan", "cluster.yaml", "--verify", "--detailed-exitcode"])).toMatchObject({ code: 0 });
   },
   2 * patience,
