@@ -75,7 +75,7 @@ printf '#!/bin/sh\\nexit 1\\n' >/usr/local/bin/nft && chmod +x /usr/local/bin/nf
   test(
     "a mirror that is away for a while delays a new replica, and the console says why",
     async () => {
-      await said(/^quorate-boot\[\d+\]: quorate: failed, retrying: https:\S+runc\S+: .*refused/m);
+      await said(/^quorate-boot\[\d+\]: quorate: failed, retrying: https:\S+kubeadm\S*: .*refused/m);
       // The installation itself runs in test/control-plane/mirror.
       await run("echo v1.36.3 >/var/lib/installed; rm /var/lib/quorate/installing");
       const boot = await said(/waiting: Secret Manager/);
