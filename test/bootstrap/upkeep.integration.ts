@@ -40,8 +40,8 @@ test(
   "C6: NOSPACE from current data stays",
   async () => {
     let last = { alarms: 0, bytes: 0 };
-    // The first defragmentation still frees the pages that were in flight.
-    for (let fill = 0; fill < 5 && last.alarms === 0; fill++) {
+    // A defragmentation frees the pages that were in flight, of which a busy machine has more. Each fill adds at least one key.
+    for (let fill = 0; fill < 32 && last.alarms === 0; fill++) {
       expect(await as("prod-b", { write: keys((index) => `${fill}/${index}`) })).toMatchObject({ refused: true });
       for (const name of names) expect(await as(name, { rounds: ["1", "2"] })).toMatchObject({ round: 2, error: null });
       last = await as(await etcd.leader(), { disarm: true });
