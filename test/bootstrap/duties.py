@@ -11,6 +11,7 @@ from quorate import metadata, tls
 from quorate.agent import loop
 from quorate.roles import api_server, serving
 from quorate.settings import AnnouncedMembers
+from quorate.upgrade import obstacles
 
 reports: list[Any] = []
 lines: list[str] = []
@@ -27,6 +28,8 @@ settings.name = "prod-b"
 for module, replaced in {
     loop: {"time": clock, "say": lines.append},
     metadata: {"write_guest_attribute": lambda _, text: reports.append(json.loads(text))},
+    # A mocked API server's lists have no last page.
+    obstacles: {"listing": MagicMock(**{"objects.return_value": []})},
     tls: {"is_ready": lambda *_: True, "api_client": MagicMock()},
     api_server: {
         "ADMIN": __file__,
