@@ -16,11 +16,13 @@ const wanted = {
 const apply = ["apply", "cluster.yaml", "--yes", "--gate-timeout", "60"];
 const own = agentOf(startupScript());
 let bench: Workbench;
+let created: number;
 
 beforeAll(async () => {
   bench = await Workbench.open();
   await bench.write(wanted);
   expect(await applyWith("legacy")).toMatchObject({ code: 0 });
+  created = bench.mark;
 }, patience);
 afterAll(() => bench.close());
 
@@ -73,7 +75,7 @@ test(
     expect((await instances()).map(({ agent }) => agent)).toEqual(Array(5).fill(own));
     const { inventory, ...members } = expectedRest("bcd");
     expect(await restOf(bench.cloud)).toEqual({ ...members, inventory: expect.arrayContaining([...inventory]) });
-    expect(judgeJournal(bench.journal(), { cluster: "life" }).violations).toEqual([]);
+    expect(judgeJournal(bench.journal(), { cluster: "life", created }).violations).toEqual([]);
     expect(await status()).not.toContain("Agent");
   },
   patience,
