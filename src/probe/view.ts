@@ -1,6 +1,7 @@
 import { quorum } from "../cluster/quorum.ts";
+import { allInstances } from "../topology/fleet.ts";
 import type { StatusReport } from "../topology/status-report.ts";
-import type { Topology } from "../topology/topology.ts";
+import type { Instance, Topology } from "../topology/topology.ts";
 import type { Snapshot } from "./watch.ts";
 
 /** What a gate is judged on: the announced members, and what the replicas report. */
@@ -26,12 +27,8 @@ export interface View {
   readonly internalAddress: boolean;
   /** The hash of the agent that is announced to each instance and each group. */
   readonly agents?: ReadonlyMap<string, string | undefined>;
-  /** The round of defragmentation that is announced to each instance. */
-  readonly defragmentations?: ReadonlyMap<string, number | undefined>;
-  /** What is announced, for checks of versions and backups. */
+  /** The topology that the metadata of the instances describes. */
   readonly topology?: Topology;
-  /** The quota that is announced to each instance. */
-  readonly quotas?: ReadonlyMap<string, number | undefined>;
   readonly snapshot: Snapshot;
   /** How long the gate has been waited for, in milliseconds. */
   readonly waitedMs: number;
@@ -73,4 +70,9 @@ export function dissent(view: View, holds: (report: StatusReport) => boolean): s
     return `${reports.length} of ${view.members.length} members report, ${needed} are needed`;
   const others = reports.filter((report) => !holds(report)).map((report) => report.name);
   return others.length === 0 ? undefined : `not yet confirmed by ${others.join(", ")}`;
+}
+
+/** Returns an instance as its metadata describes it. */
+export function announcedInstance(name: string, { topology }: View): Instance | undefined {
+  return topology && allInstances(topology).find((instance) => instance.name === name);
 }

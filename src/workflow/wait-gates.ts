@@ -86,8 +86,6 @@ async function waitGate(gate: Gate, wait: GateWait, seen: Snapshot | undefined):
     const groups = new Map((topology.pools ?? []).flatMap(sizesOfGroups));
     const kept = {
       agents: announcedAgents(topology),
-      quotas: new Map(allInstances(topology).map((each) => [each.name, each.etcdQuota])),
-      defragmentations: new Map(allInstances(topology).map((each) => [each.name, each.defragmentation])),
       apiServers,
       addOns,
       charts: chartNames(topology.replicas),

@@ -10,9 +10,9 @@ import { propose } from "../../src/propose/propose.ts";
 import { headlineOf } from "../../src/report/phrase/risk.ts";
 import { nextStep } from "../../src/report/status/next-step.ts";
 import { agentOf } from "../../src/topology/agent.ts";
-import { allInstances } from "../../src/topology/fleet.ts";
+import { allInstances, changedAll } from "../../src/topology/fleet.ts";
 import { type StatusReport, statusReport } from "../../src/topology/status-report.ts";
-import type { Topology } from "../../src/topology/topology.ts";
+import type { Instance, Topology } from "../../src/topology/topology.ts";
 import { clusterText, type Wanted } from "../kit/cluster/cluster-text.ts";
 import { balanced, now, statusOf } from "../report/status/status-fixture.ts";
 
@@ -157,18 +157,34 @@ test("C6: it is refused during a removal", () => {
   expect(plan(three, {}, observed).diagnostics.map(({ code }) => code)).toEqual(["Q146"]);
 });
 
+/** Returns what a gate sees if life-c has this metadata and this report. */
+function viewOf(announced: Partial<Instance>, report: Partial<StatusReport>): View {
+  const topology = changedAll(desiredControlPlane(specOf(three)), (each) =>
+    each.name === "life-c" ? { ...each, ...announced } : each,
+  );
+  return {
+    ...{ members: topology.members, servers: topology.members, extraSans: [], internalAddress: false, waitedMs: 0 },
+    ...{ etcdServers: new Map(), addOns: new Map(), groups: new Map(), topology },
+    snapshot: reportsOf(topology, { "life-c": report }),
+  };
+}
+
+test.each([
+  [null, "etcd on life-c does not answer"],
+  [2 ** 33, "etcd on life-c still has the old quota"],
+  [2 ** 32, undefined],
+])("C6: the gate of a quota of 4 GiB judges a member that reports %j", (quotaBytes, unmet) => {
+  const view = viewOf({ etcdQuota: 2 ** 32 }, { quotaBytes });
+  expect(judge({ when: "after", check: "quota-set", subject: "life-c" }, view)).toBe(unmet);
+});
+
 test.each([
   [{ round: 1, running: false, error: null }, "life-c has not begun to defragment"],
   [{ round: 2, running: true, error: null }, "life-c is defragmenting"],
   [{ round: 2, running: false, error: "no space left" }, "life-c could not defragment: no space left"],
   [{ round: 2, running: false, error: null }, undefined],
 ])("C6: the gate of round 2 judges %j", (defragmentation, unmet) => {
-  const topology = desiredControlPlane(specOf(three));
-  const view: View = {
-    ...{ members: topology.members, servers: topology.members, extraSans: [], internalAddress: false, waitedMs: 0 },
-    ...{ etcdServers: new Map(), addOns: new Map(), groups: new Map(), defragmentations: new Map([["life-c", 2]]) },
-    snapshot: reportsOf(topology, { "life-c": { defragmentation } }),
-  };
+  const view = viewOf({ defragmentation: 2 }, { defragmentation });
   expect(judge({ when: "after", check: "defragmented", subject: "life-c" }, view)).toBe(unmet);
   expect(defragmentationFailed("life-c", view)).toBe(defragmentation.error !== null);
   const busy = judge({ when: "before", check: "none-defragmenting", subject: "life-d" }, view);

@@ -1,4 +1,4 @@
-import { reportsOf, type View } from "../../view.ts";
+import { announcedInstance, reportsOf, type View } from "../../view.ts";
 
 /** The subject has finished the defragmentation that its metadata asks for. */
 export function defragmented(subject: string, view: View): string | undefined {
@@ -20,7 +20,7 @@ export function noneDefragmenting(_: string, view: View): string | undefined {
   return busy && `${busy.name} is still defragmenting`;
 }
 
-function lastRound(subject: string, { snapshot, defragmentations }: View) {
-  const last = snapshot.get(subject)?.defragmentation;
-  return last?.round === defragmentations?.get(subject) ? last : undefined;
+function lastRound(subject: string, view: View) {
+  const last = view.snapshot.get(subject)?.defragmentation;
+  return last?.round === announcedInstance(subject, view)?.defragmentation ? last : undefined;
 }
