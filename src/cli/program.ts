@@ -128,7 +128,14 @@ export function program(screen: Screen, finish: (code: ExitCode) => void): Comma
     .option("--plan <plan>", reviewedHelp)
     .option("--yes", "apply without asking", false)
     .action(async (file: string, options) =>
-      finish(await (await import("./apply/restore.ts")).applyOrPreview(file, { kind: "defragment" }, options, screen)),
+      finish(
+        await (await import("./apply/apply-or-preview.ts")).applyOrPreview(
+          file,
+          { kind: "defragment" },
+          options,
+          screen,
+        ),
+      ),
     );
 
   applyOptions(root.command("replace"))
