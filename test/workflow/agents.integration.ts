@@ -6,6 +6,7 @@ import { programWith } from "../kit/agent-variants.ts";
 import { scripts } from "../kit/cluster/agent-fixture.ts";
 import { ask, compute, expectedRest, restOf } from "../kit/journal/inventory.ts";
 import { judgeJournal } from "../kit/journal/journal-oracle.ts";
+import { killAfterEach } from "../kit/run/kill-after-each.ts";
 import { patience, Workbench } from "../kit/run/workbench.ts";
 
 const wanted = {
@@ -31,24 +32,6 @@ async function applyWith(release: keyof typeof scripts) {
   return bench.startOther(program, apply).ended;
 }
 
-/** Kills a run after each call that matches, until one ends by itself. Returns these calls. */
-async function killAfterEach(pattern: RegExp): Promise<string[]> {
-  const calls: string[] = [];
-  while (calls.length < 20) {
-    const held = bench.barrier.hold("after", ({ method, path }) => pattern.test(`${method} ${path}`));
-    const run = bench.start(apply);
-    const call = await run.until("a call is held", () => held.call).catch(() => undefined);
-    if (call !== undefined) await run.kill();
-    held.cut();
-    if (call === undefined) {
-      expect(await run.ended).toMatchObject({ code: 0 });
-      break;
-    }
-    calls.push(/life-[^?]+/.exec(call.path)?.[0] ?? call.path);
-  }
-  return calls;
-}
-
 /** Returns each instance's name, ID, last start and announced agent. */
 async function instances() {
   const lists = await Promise.all(
@@ -68,7 +51,7 @@ test(
   "R11, R20: legacy agents are replaced by a rolling restart, although the run is killed at each of its calls",
   async () => {
     expect(await status()).toMatch(/Agent +an old one that cannot update itself, on life-b, life-c, life-d/);
-    const calls = await killAfterEach(/^POST .*\/instances\/life-.\/(stop|setMetadata|start)\b/);
+    const calls = await killAfterEach(bench, apply, /^POST .*\/instances\/life-.\/(stop|setMetadata|start)\b/);
     expect(calls.slice(0, 9)).toEqual(
       [..."bcd"].flatMap((zone) => ["stop", "setMetadata", "start"].map((verb) => `life-${zone}/${verb}`)),
     );
@@ -105,7 +88,7 @@ test(
     const earlier = await programWith(script, join(bench.directory, "earlier"));
     expect(await bench.startOther(earlier, apply).ended).toMatchObject({ code: 0 });
     expect(await instances()).toEqual(before.map(({ life }) => ({ life, agent: agentOf(script) })));
-    const calls = await killAfterEach(/^POST .*\/setMetadata|^PATCH .*\/instanceGroupManagers\//);
+    const calls = await killAfterEach(bench, apply, /^POST .*\/setMetadata|^PATCH .*\/instanceGroupManagers\//);
     expect(calls).toEqual([...[..."bcd"].map((zone) => `life-${zone}/setMetadata`), "life-web-2-b", "life-web-2-c"]);
     expect(await instances()).toEqual(before);
     await bench.write({ ...wanted, pools: { web: { ...wanted.pools.web, size: 4 } } });

@@ -3,6 +3,7 @@ import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "@jest/globals";
 import { judgeJournal } from "../../kit/journal/journal-oracle.ts";
 import { backupBucket } from "../../kit/local-cloud/backups.ts";
+import { killAfterEach } from "../../kit/run/kill-after-each.ts";
 import { patience, Workbench } from "../../kit/run/workbench.ts";
 
 const wanted = {
@@ -67,20 +68,8 @@ test(
 test(
   "R11: killed after every change of metadata, the upgrade continues to its end",
   async () => {
-    const killed: string[] = [];
-    while (killed.length < 20) {
-      const held = bench.barrier.hold("after", ({ path }) => path.includes("setMetadata"));
-      const run = bench.start(apply());
-      const call = await run.until("a call is held", () => held.call).catch(() => undefined);
-      if (call !== undefined) await run.kill();
-      held.cut();
-      if (call === undefined) {
-        expect(await run.ended).toMatchObject({ code: 0 });
-        break;
-      }
-      killed.push(/life-\w/.exec(call.path)?.[0] ?? "");
-    }
-    expect(killed.slice(0, 6)).toEqual([..."bcdbcd"].map((zone) => `life-${zone}`));
+    const killed = await killAfterEach(bench, apply(), /setMetadata/);
+    expect(killed.slice(0, 6)).toEqual([..."bcdbcd"].map((zone) => `life-${zone}/setMetadata`));
     expect(running()).toEqual(Array(3).fill({ controlPlane: "1.37.3", kubelet: "1.37.3", etcd: "3.6.16" }));
     expect(judgeJournal(bench.journal(), { cluster: "life", created }).violations).toEqual([]);
     expect(await bench.quorate(["plan", "cluster.yaml", "--verify"])).toMatchObject({ code: 0 });
