@@ -108,7 +108,9 @@ inputs:
     required: false
     default: "900"
   soak-days:
-    description: With `upgrade`, for how many days a file with `emulatedVersion` must be unchanged before its commit is proposed.
+    description: >-
+      With `upgrade`, for how many days a file with `emulatedVersion` must be unchanged before the action proposes to remove
+      that key, which makes the upgrade final.
     required: false
     default: "7"
   terraform-version:

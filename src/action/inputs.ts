@@ -35,7 +35,7 @@ export interface Inputs {
   readonly lockTimeout: number;
   /** Seconds. */
   readonly gateTimeout: number;
-  /** For how long a file with emulatedVersion must be unchanged before its commit is proposed. */
+  /** For how long a file with emulatedVersion must be unchanged before the removal of that key is proposed. */
   readonly soakDays: number;
   /** The release of Terraform that is wanted; undefined: whichever is there. */
   readonly terraform: Release | undefined;
