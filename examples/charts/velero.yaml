@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../schema/cluster.schema.json
-# Velero copies objects, and the files of volumes, to a bucket each night.
-# Nobody has applied this file. Read docs/workloads.md first.
+# Each night, Velero copies objects to a bucket and takes snapshots of volumes. It needs no key.
+# Grant its rights as docs/workloads.md says, and replace 123456789012 with your project's number.
 apiVersion: quorate.dev/v1
 kind: Cluster
 metadata:
@@ -25,7 +25,7 @@ spec:
       size: 3
   addons:
     network: flannel
-    persistentDisk: true
+    volumeSnapshots: true
     charts:
       - name: velero
         chart: https://vmware-tanzu.github.io/helm-charts/velero
@@ -33,25 +33,47 @@ spec:
         digest: sha256:cd23589ad1b2d25cdd3220f6866b3f6f4c5683c4c09494e76a14700b33f81f83
         namespace: velero
         values:
+          image: { tag: v1.18.3 }
           initContainers:
             - name: gcp
               image: docker.io/velero/velero-plugin-for-gcp:v1.14.2
               volumeMounts: [{ name: plugins, mountPath: /target }]
-          # Pods do not reach the metadata server. You create this Secret, with the key `cloud`.
-          credentials: { existingSecret: velero-google }
-          # The cluster has no controller for snapshots of volumes.
+          # Google's library exchanges the pod's token for one of the service account.
+          credentials: { useSecret: false }
+          extraObjects:
+            - apiVersion: v1
+              kind: ConfigMap
+              metadata: { name: google }
+              data:
+                credentials.json: |
+                  {
+                    "type": "external_account",
+                    "audience": "//iam.googleapis.com/projects/123456789012/locations/global/workloadIdentityPools/cluster-velero/providers/kubernetes",
+                    "subject_token_type": "urn:ietf:params:oauth:token-type:jwt",
+                    "token_url": "https://sts.googleapis.com/v1/token",
+                    "service_account_impersonation_url": "https://iamcredentials.googleapis.com/v1/projects/-/serviceAccounts/velero@acme-prod.iam.gserviceaccount.com:generateAccessToken",
+                    "credential_source": { "file": "/var/run/google/token" }
+                  }
+          extraVolumes:
+            - name: google
+              projected:
+                sources:
+                  - serviceAccountToken: { path: token, audience: sts.googleapis.com }
+                  - configMap: { name: google }
+          extraVolumeMounts: [{ name: google, mountPath: /var/run/google, readOnly: true }]
+          # Snapshots go through the CSI driver, so Velero's own way of taking them is off.
           snapshotsEnabled: false
-          deployNodeAgent: true
           configuration:
-            defaultVolumesToFsBackup: true
+            features: EnableCSI
+            extraEnvVars: [{ name: GOOGLE_APPLICATION_CREDENTIALS, value: /var/run/google/credentials.json }]
             backupStorageLocation:
-              - { name: default, provider: gcp, bucket: acme-backups, default: true }
+              - { name: default, provider: gcp, bucket: acme-velero, default: true }
           schedules:
             nightly:
               schedule: 0 3 * * *
               template:
                 ttl: 720h
-                # Quorate makes these again, and Velero has no agent on replicas.
+                # Quorate makes these again.
                 excludedNamespaces: [kube-system, kube-flannel]
   terraform:
     backend:

@@ -105,6 +105,13 @@ const cloudAddOns: Module = {
   flags: ["-trimpath", "-ldflags", "-s -w -X main.version=lab"],
 };
 
+const snapshots: Module = {
+  what: "the snapshot controller and Velero",
+  directory: join(import.meta.dirname, "snapshots"),
+  packages: ["tool"],
+  flags: ["-trimpath", "-ldflags", "-s -w"],
+};
+
 /** The Go module that pins Kubernetes' conformance tests and the programs of their images. */
 export const conformanceModule = join(import.meta.dirname, "conformance");
 
@@ -176,6 +183,11 @@ export async function ensureCoreDns({ log }: Options): Promise<string> {
 /** The folder with the programs of the add-ons that call Google, built in the same way within 15 minutes. Throws BuildError. */
 export async function ensureCloudAddOns({ log }: Options): Promise<string> {
   return ensurePrograms("cloud-add-ons", [cloudAddOns], log);
+}
+
+/** Returns the folder with the snapshot controller, its sidecar, Velero and Velero's plugin, built in the same way. Throws BuildError. */
+export async function ensureSnapshotPrograms({ log }: Options): Promise<string> {
+  return ensurePrograms("snapshots", [snapshots], log);
 }
 
 /** Returns the folder with e2e.test, ginkgo and the programs of the tests' images, built in the same way. Throws BuildError. */

@@ -40,6 +40,14 @@ const contents: Readonly<Record<string, Content>> = {
   "csi-node-driver-registrar": cloudAddOn("csi-node-driver-registrar"),
   "csi-provisioner": cloudAddOn("csi-provisioner"),
   "csi-resizer": cloudAddOn("csi-resizer"),
+  "csi-snapshotter": cloudAddOn("csi-snapshotter"),
+  "snapshot-controller": cloudAddOn("snapshot-controller"),
+  velero: cloudAddOn("velero"),
+  "velero-plugin-for-gcp": {
+    programs: ["cp-plugin", "velero-plugin-for-gcp"],
+    entrypoint: ["/cp-plugin", "/velero-plugin-for-gcp", "/target/velero-plugin-for-gcp"],
+    optional: true,
+  },
   "gcp-compute-persistent-disk-csi-driver": {
     ...cloudAddOn("gce-pd-csi-driver"),
     withDebian: true,
@@ -50,6 +58,9 @@ const contents: Readonly<Record<string, Content>> = {
 
 /** The image of the pods that tests run. */
 export const debianImage = "quorate.test/debian:12";
+
+/** The images of examples/charts/velero.yaml. */
+const veleroImages = ["docker.io/velero/velero:v1.18.3", "docker.io/velero/velero-plugin-for-gcp:v1.14.2"];
 
 /**
  * Makes the images that kubeadm, containerd and the add-ons ask for, of programs in these folders, and lets the containerd of an image
@@ -65,7 +76,7 @@ export async function makeContainerImages(
   const own = join(image, "root/usr/bin");
   const sandbox = /sandbox_image = "(.+)"/.exec(await run([join(own, "containerd"), "config", "default"]))?.[1];
   const others = [sandbox ?? "", `gcr.io/etcd-development/etcd:v${ETCD_VERSION}`, debianImage];
-  const pinned = imagesOfAddOns(folders).map((name) => name.split("@") as [string, string]);
+  const pinned = imagesOfAddOns(folders).map((name) => name.split("@") as [string, string?]);
   const tags = new Set([...names, ...others, ...pinned.map(([tag]) => tag)]);
   const draft = join(image, "images");
   await mkdir(draft);
@@ -117,7 +128,7 @@ export async function makeContainerImages(
   }
   await writeFile(join(draft, "manifest.json"), JSON.stringify(manifest));
   // Whoever names a digest gets the program all the same.
-  const aliases = pinned.map(([tag, digest]) => `${tag} ${tag.replace(/:[^:]*$/, "")}@${digest}\n`);
+  const aliases = pinned.map(([tag, digest]) => (digest ? `${tag} ${tag.replace(/:[^:]*$/, "")}@${digest}\n` : ""));
   await writeFile(join(draft, "aliases"), aliases.join(""));
   await run([join(import.meta.dirname, "import-images.sh"), draft, join(image, "containerd"), own]);
   await rm(draft, { recursive: true });
@@ -131,7 +142,7 @@ async function imagesOf(version: string, folder: string): Promise<string[]> {
 
 /** The images of add-ons that are made of the programs in these folders. */
 export function imagesOfAddOns(folders: readonly string[]): readonly string[] {
-  return addOnImages.filter((image) => {
+  return [...addOnImages, ...veleroImages].filter((image) => {
     const { optional, programs = [] } = contents[shortName(image)] ?? {};
     return !optional || programs.every((program) => folders.some((each) => existsSync(join(each, program))));
   });

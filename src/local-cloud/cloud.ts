@@ -213,7 +213,11 @@ export class Cloud {
       clock,
       machines: () => (this.#isChanging ? machinesOf(store) : this.#machines),
       network: () => networkOf(store),
-      diskExists: (id) => store.disks.values().some((disk) => disk.id === id),
+      diskExists: (id) => [...store.disks.values(), ...store.snapshots.values()].some((each) => each.id === id),
+      copies: () => [
+        ...store.snapshots.values().map(({ id, sourceDiskId }) => [id, sourceDiskId] as const),
+        ...store.disks.values().flatMap(({ id, sourceSnapshotId: source }) => (source ? [[id, source] as const] : [])),
+      ],
       guestAttributes: (machine) => store.guestAttributes.get(machine.id) ?? {},
       admitQuery: (machine, kind) => this.admitQuery(machine, kind),
       writeGuestAttribute: (machine, path, value) =>

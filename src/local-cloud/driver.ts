@@ -45,8 +45,10 @@ export interface DriverHost {
   machines(): readonly Machine[];
   /** Addresses, firewall rules and load balancers as they are now. */
   network(): CloudNetwork;
-  /** Whether the disk with that ID still exists. */
+  /** Whether the disk or the snapshot with that ID still exists. */
   diskExists(id: string): boolean;
+  /** The IDs of snapshots and of the disks that were made from them, each with the ID of its source. */
+  copies(): readonly (readonly [id: string, source: string])[];
   /** An instance's guest attributes, by `namespace/key`. */
   guestAttributes(machine: Machine): Readonly<Record<string, string>>;
   /** Counts a query of the instance's guest attributes. Returns false if it is over Google's rate limit. */

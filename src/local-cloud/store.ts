@@ -7,6 +7,7 @@ import type { Disk } from "./compute/instances/disk.ts";
 import type { Instance } from "./compute/instances/instance.ts";
 import type { InstanceGroupManager } from "./compute/instances/instance-group-manager.ts";
 import type { InstanceTemplate } from "./compute/instances/instance-template.ts";
+import type { Snapshot } from "./compute/instances/snapshot.ts";
 import type { Address } from "./compute/network/address.ts";
 import type { Firewall } from "./compute/network/firewall.ts";
 import type { Router } from "./compute/network/router.ts";
@@ -39,6 +40,7 @@ export class Store extends Tables {
   readonly instanceTemplates = this.table<InstanceTemplate>();
   readonly networks = this.table<Resource>();
   readonly routers = this.table<Router>();
+  readonly snapshots = this.table<Snapshot>();
   readonly subnetworks = this.table<Subnetwork>();
   readonly targetPools = this.table<TargetPool>();
   readonly httpHealthChecks = this.table<HttpHealthCheck>();

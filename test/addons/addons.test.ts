@@ -6,7 +6,14 @@ import { poolSpec, specOf } from "../kit/cluster/cluster-fixture.ts";
 
 const manifests = (network: ClusterSpec["addons"]["network"], kubernetesVersion = "1.36.3") => {
   const on = network !== "none";
-  const addons = { network, metricsServer: on, cloudControllerManager: on, persistentDisk: on, charts: [] };
+  const addons = {
+    network,
+    metricsServer: on,
+    cloudControllerManager: on,
+    persistentDisk: on,
+    volumeSnapshots: on,
+    charts: [],
+  };
   const workers = on ? [poolSpec("general", { autoscale: { min: 0, max: 3 } })] : [];
   return addOnManifests(specOf("b", undefined, { kubernetesVersion, addons, workers }));
 };
@@ -28,12 +35,13 @@ test("images of add-ons are pinned by their digests", () => {
   for (const image of images) expect(image).toMatch(/^[\w./-]+:v[\w.-]+@sha256:[0-9a-f]{64}$/);
 });
 
-test("C7: only volume snapshots add the snapshotter, its Lease and its permissions", () => {
+test("C7: only volume snapshots add their controllers, a class, a Lease and its permissions", () => {
   const plain = specOf("b");
   const withAddOns = (more: object): ClusterSpec => ({ ...plain, addons: { ...plain.addons, ...more } });
   const [disks, snapshots] = [withAddOns({ persistentDisk: true }), withAddOns({ volumeSnapshots: true })];
   expect(addOnManifests(disks)).not.toContain("snapshot");
   expect(addOnManifests(snapshots)).toMatch(/csi-snapshotter:v[\d.]+@sha256:[0-9a-f]{64}"/);
+  expect(addOnManifests(snapshots)).toContain('"kind": "VolumeSnapshotClass"');
   expect(addOnManifests(snapshots)).toContain('"external-snapshotter-leader-pd-csi-storage-gke-io"');
   expect(grants["persistent-disk"].extra?.(disks)).toEqual([]);
   expect(grants["persistent-disk"].extra?.(snapshots)).toContain("compute.disks.createSnapshot");

@@ -62,6 +62,17 @@ test.each<[string, Turn[], [string[] | string, string[]][]]>([
     ],
   ],
   [
+    "a CRD outlives its add-on",
+    [
+      { replica: "b", at: 0, wanted: { disks: [{ ...rights, kind: "CustomResourceDefinition" }, pods] } },
+      { replica: "b", at: 10, wanted: {} },
+    ],
+    [
+      [["disks"], ["pods", "rights"]],
+      [[], ["rights"]],
+    ],
+  ],
+  [
     "one replica at a time applies (A10): another one that is told of something else waits until that one is silent for two minutes",
     [
       { replica: "b", at: 0, wanted: both },

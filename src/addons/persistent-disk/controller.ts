@@ -5,16 +5,16 @@ import { anyZone, googleAccess } from "../google-access.ts";
 import { asNobody, onReplicas } from "../on-replicas.ts";
 import { may, mayLead, ownRole } from "../rights.ts";
 import { container, driverName } from "./driver.ts";
+import { snapshotGroup } from "./snapshot-crds.ts";
 
 const name = "persistent-disk";
 const metadata = { name, namespace: "kube-system" };
 const storage = "storage.k8s.io";
 const lease = driverName.replaceAll(".", "-");
 
-const snapshots = "snapshot.storage.k8s.io";
 const snapshotRules = [
-  may("get list watch", snapshots, "volumesnapshots volumesnapshotclasses volumesnapshotcontents"),
-  may("patch update", snapshots, "volumesnapshotcontents volumesnapshotcontents/status"),
+  may("get list watch", snapshotGroup, "volumesnapshots volumesnapshotclasses volumesnapshotcontents"),
+  may("patch update", snapshotGroup, "volumesnapshotcontents volumesnapshotcontents/status"),
 ];
 
 const rights = (takesSnapshots: boolean): readonly Manifest[] => [

@@ -3,6 +3,7 @@ import type { AddOn, Manifest } from "../addon.ts";
 import { controller } from "./controller.ts";
 import { driverName, images } from "./driver.ts";
 import { nodePlugin } from "./node-plugin.ts";
+import { snapshots } from "./snapshots.ts";
 
 const apiVersion = "storage.k8s.io/v1";
 
@@ -24,6 +25,7 @@ export const persistentDisk: AddOn = {
       { name: "regional" },
       { type: "pd-balanced", "replication-type": "regional-pd", "availability-class": "regional-hard-failover" },
     ),
+    ...(spec.addons.volumeSnapshots ? snapshots : []),
   ],
 };
 

@@ -27,7 +27,7 @@ const schema = z
     volumeSnapshots: z.boolean().optional().meta({
       title: "Volume snapshots",
       description:
-        "Whether the CSI driver also takes snapshots of disks. It implies persistentDisk. You install Kubernetes' snapshot controller.",
+        "Whether Quorate installs the snapshot controller and a default VolumeSnapshotClass for persistent disks. It implies persistentDisk.",
     }),
     monitoring,
     charts: charts.schema,

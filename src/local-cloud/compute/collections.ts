@@ -10,6 +10,7 @@ import { disks, regionDisks } from "./instances/disks.ts";
 import { instanceGroupManagers } from "./instances/instance-group-managers.ts";
 import { instanceTemplates } from "./instances/instance-templates.ts";
 import { instances } from "./instances/instances.ts";
+import { snapshots } from "./instances/snapshots.ts";
 import { addresses } from "./network/addresses.ts";
 import { firewalls } from "./network/firewalls.ts";
 import { networks } from "./network/networks.ts";
@@ -38,6 +39,7 @@ export const collections: readonly AnyCollection[] = Object.values({
   instanceTemplates,
   networks,
   routers,
+  snapshots,
   subnetworks,
   targetPools,
   httpHealthChecks,

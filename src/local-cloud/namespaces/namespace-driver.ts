@@ -6,7 +6,7 @@ import type { ClusterFact } from "../facts.ts";
 import type { DriverEvent } from "../journal.ts";
 import { forwardedIps } from "../network-view.ts";
 import { clusterName } from "../simulation/machine-metadata.ts";
-import { dropDisks, resizeDisk } from "./instances/data-disk.ts";
+import { copyDisk, dropDisks, resizeDisk } from "./instances/data-disk.ts";
 import { timeScale, writeNames } from "./instances/instance-files.ts";
 import { InstancePower } from "./instances/instance-power.ts";
 import type { LabParts } from "./instances/machine-kinds.ts";
@@ -121,6 +121,7 @@ class NamespaceDriver implements Driver {
       power.forward(forwardedIps(network, id));
       power.metadata.changed();
     }
+    for (const [id, source] of this.#host.copies()) copyDisk(this.#place, id, source);
     for (const { id, disks } of machines) this.#instances.get(id)?.plug(disks);
     dropDisks(this.#place, (id) => this.#host.diskExists(id));
     for (const disk of machines.flatMap((machine) => machine.disks.filter(({ boot }) => !boot)))

@@ -8,6 +8,11 @@ const backends: Needs = [
 /** Whoever has instances made for them has to be allowed to make them. */
 const managed: Needs = ["compute.instances.create", "compute.disks.create", "compute.subnetworks.use"];
 const autoHealing: Needs = [["compute.regionHealthChecks.use", "autoHealingPolicies.healthCheck"]];
+const newDisk: Needs = [
+  "compute.disks.create",
+  ["compute.disks.setLabels", "labels"],
+  ["compute.snapshots.useReadOnly", "sourceSnapshot"],
+];
 const natIps: Needs = [["compute.addresses.use", "nats.natIps"]];
 
 /**
@@ -32,7 +37,7 @@ export const computeMethods = {
   "compute.disks.aggregatedList": ["compute.disks.list"],
   "compute.disks.delete": ["compute.disks.delete"],
   "compute.disks.get": ["compute.disks.get"],
-  "compute.disks.insert": ["compute.disks.create", ["compute.disks.setLabels", "labels"]],
+  "compute.disks.insert": newDisk,
   "compute.disks.list": ["compute.disks.list"],
   "compute.disks.resize": ["compute.disks.resize"],
   "compute.disks.setLabels": ["compute.disks.setLabels"],
@@ -122,7 +127,7 @@ export const computeMethods = {
   "compute.regionBackendServices.update": ["compute.regionBackendServices.update", ...backends],
   "compute.regionDisks.delete": ["compute.disks.delete"],
   "compute.regionDisks.get": ["compute.disks.get"],
-  "compute.regionDisks.insert": ["compute.disks.create", ["compute.disks.setLabels", "labels"]],
+  "compute.regionDisks.insert": newDisk,
   "compute.regionDisks.list": ["compute.disks.list"],
   "compute.regionDisks.resize": ["compute.disks.resize"],
   "compute.regionDisks.setLabels": ["compute.disks.setLabels"],
@@ -146,6 +151,14 @@ export const computeMethods = {
     ...natIps,
   ],
   "compute.routers.update": ["compute.routers.update", "compute.networks.updatePolicy", ...natIps],
+  "compute.snapshots.delete": ["compute.snapshots.delete"],
+  "compute.snapshots.get": ["compute.snapshots.get"],
+  "compute.snapshots.insert": [
+    "compute.snapshots.create",
+    "compute.disks.createSnapshot",
+    ["compute.snapshots.setLabels", "labels"],
+  ],
+  "compute.snapshots.list": ["compute.snapshots.list"],
   "compute.subnetworks.delete": ["compute.subnetworks.delete", "compute.networks.updatePolicy"],
   "compute.subnetworks.get": ["compute.subnetworks.get"],
   "compute.subnetworks.getIamPolicy": ["compute.subnetworks.getIamPolicy"],

@@ -4,14 +4,13 @@ import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "@jest/globals";
 import { buildOnce } from "../../../scripts/go/build-once.ts";
 import { debianImage } from "../../../scripts/machine-image/container-images.ts";
-import type { Finding } from "../../../src/doctor/finding.ts";
 import { autoscaler } from "../../../src/topology/workloads/autoscaling.ts";
 import { region } from "../../kit/cluster/cluster-text.ts";
 import { gcloudFolder } from "../../kit/gcloud/find-gcloud.ts";
-import { runGrants } from "../../kit/gcloud/gcloud-shell.ts";
 import { inventory } from "../../kit/journal/inventory.ts";
 import { canMakeNamespaces } from "../../kit/local-cloud/namespace-cloud.ts";
 import { ControlPlaneLab, patience } from "../control-plane-lab.ts";
+import { grantRights } from "./grants.ts";
 import { fields, untilReady, webServer } from "./reach.ts";
 
 /** The path of a statically linked cluster-autoscaler 1.36. */
@@ -86,11 +85,7 @@ async function folderWith(path: string): Promise<string> {
   test(
     "starts after the commands that doctor prints, and adds no node for a pod that does not tolerate the pool's taint",
     async () => {
-      const [{ findings }] = JSON.parse((await lab.bench.quorate(["doctor", "cluster.yaml", "--format=json"])).stdout);
-      const grants = findings.flatMap(({ subject, commands }: Finding) =>
-        /^(role for|grants)/.test(subject) ? commands : [],
-      );
-      await runGrants(lab.bench.cloud, grants, await kubectl("get", "--raw", "/openid/v1/jwks"));
+      await grantRights(lab);
       await deploy("intolerant", 1, {});
       await lab.until("it declines to scale up", async () =>
         (await kubectl("get", "events", "--field-selector=reason=NotTriggerScaleUp")).includes("untolerated taint"),

@@ -4,14 +4,13 @@ import { text } from "node:stream/consumers";
 import { afterAll, beforeAll, describe, expect, test } from "@jest/globals";
 import { ensureCloudAddOns } from "../../../scripts/kubernetes/programs.ts";
 import { debianImage } from "../../../scripts/machine-image/container-images.ts";
-import type { Finding } from "../../../src/doctor/finding.ts";
 import { project, region } from "../../kit/cluster/cluster-text.ts";
 import { gcloudFolder } from "../../kit/gcloud/find-gcloud.ts";
-import { runGrants } from "../../kit/gcloud/gcloud-shell.ts";
 import { ask, compute, inventory } from "../../kit/journal/inventory.ts";
 import { canMakeNamespaces } from "../../kit/local-cloud/namespace-cloud.ts";
 import { ControlPlaneLab, patience } from "../control-plane-lab.ts";
 import { inside } from "../inside.ts";
+import { grantRights, missingGrants } from "./grants.ts";
 import { curl, fields, untilReady, webServer } from "./reach.ts";
 
 (canMakeNamespaces && gcloudFolder ? describe : describe.skip)("Google's own controllers, on real machines", () => {
@@ -48,10 +47,6 @@ import { curl, fields, untilReady, webServer } from "./reach.ts";
     await kubectl("create", "--filename", path);
   };
   const status = async () => (await lab.bench.quorate(["status", "cluster.yaml"])).stdout;
-  const doctorsOrders = async () => {
-    const [{ findings }] = JSON.parse((await lab.bench.quorate(["doctor", "cluster.yaml", "--format=json"])).stdout);
-    return findings.flatMap(({ subject, commands }: Finding) => (/^(role for|grants)/.test(subject) ? commands : []));
-  };
   const claim = (name: string, storageClassName?: string) =>
     create(
       "PersistentVolumeClaim",
@@ -118,13 +113,12 @@ import { curl, fields, untilReady, webServer } from "./reach.ts";
   test(
     "D12: after the commands that doctor prints, they start by themselves",
     async () => {
-      const keys = await kubectl("get", "--raw", "/openid/v1/jwks");
-      await runGrants(lab.bench.cloud, await doctorsOrders(), keys);
+      await grantRights(lab);
       const theirs =
         "--selector=app.kubernetes.io/name in (cloud-controller-manager,persistent-disk,persistent-disk-node)";
       await untilReady(lab, 4, "pods", "--namespace=kube-system", theirs);
       await lab.until("all add-ons are ready", async () => /manager is ready.*disk is ready/s.test(await status()));
-      expect(await doctorsOrders()).toEqual([]);
+      expect(await missingGrants(lab)).toEqual([]);
     },
     patience,
   );

@@ -4,12 +4,11 @@ import { afterAll, describe, expect, test } from "@jest/globals";
 import { parseDocument } from "yaml";
 import { ensureCloudAddOns } from "../../../scripts/kubernetes/programs.ts";
 import { debianImage } from "../../../scripts/machine-image/container-images.ts";
-import type { Finding } from "../../../src/doctor/finding.ts";
 import { clusterText } from "../../kit/cluster/cluster-text.ts";
 import { gcloudFolder } from "../../kit/gcloud/find-gcloud.ts";
-import { runGrants } from "../../kit/gcloud/gcloud-shell.ts";
 import { canMakeNamespaces } from "../../kit/local-cloud/namespace-cloud.ts";
 import { ControlPlaneLab, patience } from "../control-plane-lab.ts";
+import { grantRights } from "./grants.ts";
 import { curl, fields, untilReady, webServer } from "./reach.ts";
 
 const log = (line: string) => void process.stderr.write(`${new Date().toISOString().slice(11, 19)} ${line}\n`);
@@ -68,11 +67,7 @@ const shop = [
     await lab.quorate("apply", await lab.bench.write(clusterFile("e2-standard-4")));
     log("the cluster is created");
     await lab.clients.apply(shop);
-    const [{ findings }] = JSON.parse((await lab.bench.quorate(["doctor", "cluster.yaml", "--format=json"])).stdout);
-    const grants = findings.flatMap(({ subject, commands }: Finding) =>
-      /^(role for|grants)/.test(subject) ? commands : [],
-    );
-    await runGrants(lab.bench.cloud, grants, await lab.clients.kubectl("get", "--raw", "/openid/v1/jwks"));
+    await grantRights(lab);
     await untilReady(lab, 2, "pods", "--selector=app=shop");
     let urls: readonly string[] = [];
     await lab.until("both load balancers answer", async () => {

@@ -8,6 +8,7 @@ import { keyOf, lastPart, link, type Place, parseBody, regionOf } from "../resou
 import { identify } from "../write.ts";
 import { type Disk, diskBody } from "./disk.ts";
 import { resolveImage } from "./image.ts";
+import { fromSnapshot } from "./snapshots.ts";
 
 const diskTypes = ["pd-standard", "pd-balanced", "pd-ssd", "pd-extreme", "hyperdisk-balanced", "hyperdisk-extreme"];
 
@@ -33,6 +34,7 @@ export const disks: Collection<Disk> = {
       ...identify(write, "disks", request.name),
       type: requireDiskType(write.place, request.type ?? "pd-standard"),
       ...(sourceImage ? { sourceImage: resolveImage(sourceImage) } : {}),
+      ...(request.sourceSnapshot ? fromSnapshot(write, request.sourceSnapshot, request.sizeGb) : {}),
     };
   },
   view: (store, disk) => {

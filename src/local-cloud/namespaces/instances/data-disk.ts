@@ -1,4 +1,5 @@
-import { closeSync, mkdirSync, openSync, readdirSync, rmSync, statSync, truncateSync } from "node:fs";
+import { execFileSync } from "node:child_process";
+import { closeSync, existsSync, mkdirSync, openSync, readdirSync, rmSync, statSync, truncateSync } from "node:fs";
 import { join } from "node:path";
 import type { MachineDisk } from "../../driver.ts";
 import { command } from "../command.ts";
@@ -34,6 +35,15 @@ export async function resizeDisk(place: Place, disk: MachineDisk): Promise<void>
   if (!grow(file, disk.sizeGb)) return;
   const devices = await command(["losetup", "--noheadings", "--output", "NAME", "--associated", file]);
   for (const device of devices.split("\n").filter(Boolean)) await command(["losetup", "--set-capacity", device.trim()]);
+}
+
+/** Gives a new snapshot or disk the present content of its source. It blocks, so that nothing can use or delete either meanwhile. */
+export function copyDisk(place: Place, id: string, source: string): void {
+  const [from, to] = [join(place.disks, `${source}${suffix}`), join(place.disks, `${id}${suffix}`)];
+  if (existsSync(to)) return;
+  mkdirSync(place.disks, { recursive: true });
+  // A disk that was never attached has no file yet.
+  execFileSync("cp", ["--sparse=always", existsSync(from) ? from : "/dev/null", to]);
 }
 
 /** Deletes the files of disks that do not exist any more. */

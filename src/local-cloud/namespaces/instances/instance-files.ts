@@ -10,7 +10,7 @@ const [secretManager, compute] = ["secretmanager.googleapis.internal", "compute.
 /** Where those look who verify the tokens by which instances prove who they are, and what add-ons call. */
 const secure = [
   "accounts.google.com",
-  ...["www", "sts", "iamcredentials", "compute"].map((api) => `${api}.googleapis.com`),
+  ...["www", "sts", "iamcredentials", "compute", "storage"].map((api) => `${api}.googleapis.com`),
 ];
 /** What the gateway of an instance answers HTTPS with, and what the instance knows that by. */
 const [certificate, key] = ["google.crt", "google.key"];

@@ -97,7 +97,8 @@ class AddOns:
         return all(_runs(each, 0) for each in running) or all(_runs(each, _silent_nodes(api)) for each in running)
 
     def _delete(self, api: tls.Client, objects: Iterable[Manifest]):
-        left = list(objects)[::-1]
+        # CRDs stay, because deleting one deletes the users' objects of its kind.
+        left = [each for each in objects if each["kind"] != "CustomResourceDefinition"][::-1]
         if left:
             self._change(api, left, "delete", "--ignore-not-found", "--wait=false")
 
