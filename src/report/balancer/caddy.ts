@@ -3,7 +3,7 @@ import type { Balancer } from "./balancer.ts";
 /** A Caddyfile for Caddy with the module caddy-l4. */
 export function caddy({ cluster, port, servers }: Balancer): string {
   return `# The API of cluster ${cluster}. TLS is passed through.
-# Needs a Caddy that was built with github.com/mholt/caddy-l4. Quorate's tests have not run this file: check it with \`caddy validate\`.
+# Needs a Caddy that was built with github.com/mholt/caddy-l4.
 {
 	layer4 {
 		:${port} {

@@ -21,6 +21,8 @@ const itsPods = ["--namespace=kube-system", `--selector=app.kubernetes.io/name=$
 const workers = ["nodes", "--selector=quorate.dev/pool=batch"];
 /** The only change to the manifests: both default to ten minutes. */
 const shorterDelays = ["--scale-down-delay-after-add=20s", "--scale-down-unneeded-time=20s"];
+/** It fails to scale while a node boots: https://github.com/kubernetes/autoscaler/issues/10140 */
+const knownBug = /template-node-for-\S+-upcoming-\d+"?: wrong id/;
 
 /** Returns a folder with a copy of the program. The folder is named after its content, because the machine image's cache key has paths. */
 async function folderWith(path: string): Promise<string> {
@@ -128,8 +130,9 @@ async function folderWith(path: string): Promise<string> {
     patience,
   );
 
-  test("has logged no error, and has never restarted", async () => {
-    expect((await itsLog()).split("\n").filter((line) => /^[EF]\d{4} |forbidden/i.test(line))).toEqual([]);
+  test("has logged no error except its known one, and has never restarted", async () => {
+    const errors = (await itsLog()).split("\n").filter((line) => /^[EF]\d{4} |forbidden/i.test(line));
+    expect(errors.filter((line) => !knownBug.test(line))).toEqual([]);
     expect(await fields(lab, "status.containerStatuses[*].restartCount", "pods", ...itsPods)).toEqual(["0"]);
   });
 });

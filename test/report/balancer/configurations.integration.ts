@@ -21,7 +21,7 @@ const balancer: Balancer = {
   ],
 };
 
-/** How each program checks a file without running it. Caddy with its module cannot be had as a package. */
+/** How each program checks a file without running it. Caddy has a test of its own. */
 const checks: Readonly<Record<Exclude<BalancerProgramName, "caddy">, readonly [program: string, ...args: string[]]>> = {
   haproxy: ["haproxy", "-c", "-f"],
   nginx: ["nginx", "-t", "-g", "pid /dev/null; error_log stderr;", "-c"],
