@@ -47,6 +47,8 @@ export interface LocalCloud {
   guestAttributes(name: string): Readonly<Record<string, string>>;
   /** Returns the first queries of guest attributes that were over Google's rate limit. */
   refusedQueries(): readonly RefusedQuery[];
+  /** Turns that limit off or on, for a release that cannot keep it. */
+  limitQueries(isEnforced: boolean): void;
   /** Back to an empty cloud. */
   reset(): Promise<void>;
   /** Ends the processes of the instances of that name, which stay RUNNING. Throws when there is none. */
@@ -97,6 +99,9 @@ export async function startLocalCloud(options: LocalCloudOptions = {}): Promise<
       return (instance && cloud.store.guestAttributes.get(instance.id)) ?? {};
     },
     refusedQueries: () => cloud.queryLimit.refused,
+    limitQueries: (isEnforced) => {
+      cloud.queryLimit.isEnforced = isEnforced;
+    },
     reset: () => cloud.reset(),
     kill: (name) => {
       if (cloud.kill(name) === 0) throw new Error(`There is no instance '${name}'.`);

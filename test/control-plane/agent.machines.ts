@@ -30,7 +30,10 @@ const replicas = ["life-b", "life-c", "life-d"];
     lab = await ControlPlaneLab.open("machines");
     lab.bench.tolerateRateLimit();
     await lab.bench.write({ zones: wanted.zones });
+    // That release reads guest attributes faster than Google allows.
+    lab.bench.cloud.limitQueries(false);
     await succeeds(join(folder, "released/src/cli.ts"));
+    lab.bench.cloud.limitQueries(true);
     await lab.clients.start();
     await lab.bench.write(wanted);
   }, patience);

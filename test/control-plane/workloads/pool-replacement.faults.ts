@@ -94,12 +94,6 @@ const shop = [
       }
       const { requests, failed } = JSON.parse(await text(clients.stdout));
       log(`${failed.length} of ${requests} requests failed`);
-      log(
-        (await lab.lastBoot("life-b"))
-          .split("\n")
-          .filter((line) => line.includes(" the node"))
-          .join("\n"),
-      );
       expect(failed).toEqual([]);
       expect(requests).toBeGreaterThan(100);
       const larger = await fields(

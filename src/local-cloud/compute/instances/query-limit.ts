@@ -21,10 +21,12 @@ export interface RefusedQuery {
 /** Enforces the rate limit of guest attributes. Refused queries do not count against it. */
 export class QueryLimit {
   readonly refused: RefusedQuery[] = [];
+  isEnforced = true;
   readonly #accepted = new Map<string, readonly { readonly kind: string; readonly at: number }[]>();
 
   /** Counts a query and returns true, or returns false if it is over the limit. `timeScale` shrinks the limit's periods. */
   admit({ id, name }: { id: string; name: string }, kind: "read" | "write", at: number, timeScale: number): boolean {
+    if (!this.isEnforced) return true;
     const earlier = this.#accepted.get(id) ?? [];
     const all = [...earlier, { kind, at }];
     const isOver = limits.some(
