@@ -5,6 +5,7 @@ import { afterAll, beforeAll, describe, expect, test } from "@jest/globals";
 import { checkOut } from "../../scripts/release/check-out.ts";
 import { startupScript } from "../../src/bootstrap/startup-script.ts";
 import { seenBetween } from "../../src/rehearse/history.ts";
+import type { Request } from "../../src/rehearse/request.ts";
 import { agentOf } from "../../src/topology/agent.ts";
 import { changedScript, crashingScript, programWith } from "../kit/agent-variants.ts";
 import { canMakeNamespaces } from "../kit/local-cloud/namespace-cloud.ts";
@@ -80,7 +81,12 @@ const replicas = ["life-b", "life-c", "life-d"];
       await lab.quorate("apply", "cluster.yaml");
       expect(await agents()).toEqual(replicas.map(() => agentOf(startupScript())));
       await lab.until("the new node names its agent", async () => (await nodeAgents()) === agentOf(startupScript()));
-      expect(failedSince(from)).toEqual([]);
+      // etcd drops the writes that arrive while it transfers leadership. Agents report a new leader within seconds.
+      const moves = lab.bench.journal().filter((entry) => entry.kind === "driver" && entry.event === "leader-moved");
+      const isDropped = ({ kind, start }: Request) =>
+        kind !== "get" && moves.some(({ at }) => start < at && at < start + 4000);
+      expect(failedSince(from).filter((request) => !isDropped(request))).toEqual([]);
+      expect(failedSince(from).length).toBeLessThanOrEqual(moves.length);
     },
     2 * patience,
   );
