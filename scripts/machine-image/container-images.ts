@@ -42,7 +42,7 @@ const contents: Readonly<Record<string, Content>> = {
   "csi-resizer": cloudAddOn("csi-resizer"),
   "csi-snapshotter": cloudAddOn("csi-snapshotter"),
   "snapshot-controller": cloudAddOn("snapshot-controller"),
-  velero: cloudAddOn("velero"),
+  velero: { ...cloudAddOn("velero"), withDebian: true },
   "velero-plugin-for-gcp": {
     programs: ["cp-plugin", "velero-plugin-for-gcp"],
     entrypoint: ["/cp-plugin", "/velero-plugin-for-gcp", "/target/velero-plugin-for-gcp"],

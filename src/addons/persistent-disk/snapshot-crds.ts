@@ -115,7 +115,7 @@ const kinds: readonly Kind[] = [
         creationTime: time,
         error,
         readyToUse: flag,
-        restoreSize: { "x-kubernetes-int-or-string": true },
+        restoreSize: { ...text, "x-kubernetes-int-or-string": true },
         volumeGroupSnapshotName: text,
       }),
     },
