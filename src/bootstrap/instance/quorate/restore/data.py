@@ -23,7 +23,14 @@ DOWNLOADS = "/var/lib/quorate"
 # A restore starts at the time in seconds multiplied by this. No cluster writes that fast, so revisions never go back,
 # even if one backup is restored twice. Watchers then get "compacted", and list again.
 _REVISIONS_PER_SECOND = 100_000
-_LEAST_BUMP = 10**9
+# For data that is ahead of the clock. Adding it to any other would put that ahead of the next restore.
+_FALLBACK_BUMP = 10**9
+
+
+def bump(revision: int, now: float) -> int:
+    """Returns by how much a restore raises the revision."""
+    behind = int(now) * _REVISIONS_PER_SECOND - revision
+    return behind if behind > 0 else _FALLBACK_BUMP
 
 
 def set_aside(order: dict[str, Any]) -> None:
@@ -69,7 +76,7 @@ def restore(settings: Settings, order: dict[str, Any]) -> None:
         *(f"--initial-cluster={settings.name}={peer}", f"--initial-advertise-peer-urls={peer}"),
         # A new token gives a new cluster ID, so no old member could ever take part.
         f"--initial-cluster-token={settings.cluster}-{os.urandom(8).hex()}",
-        f"--bump-revision={max(_LEAST_BUMP, int(time.time()) * _REVISIONS_PER_SECOND - revision)}",
+        f"--bump-revision={bump(revision, time.time())}",
         "--mark-compacted",
         # Only a snapshot ends in a hash.
         f"--skip-hash-check={not is_backup}",
