@@ -60,7 +60,7 @@ const podNetwork = {
       await says(/failed, retrying: apt could not install nftables, iptables/);
       await lab.until("two minutes have passed", async () => Date.now() > back);
       await mirror.start();
-      await says(/installing github\.com/);
+      await says(/installing dl\.k8s\.io/);
     },
     patience,
   );
