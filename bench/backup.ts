@@ -3,7 +3,7 @@
  * agent's memory. Arguments are database sizes in MB. The API server uses the member that takes the backup.
  */
 import { type ChildProcess, spawn } from "node:child_process";
-import { randomBytes } from "node:crypto";
+import { generateKeyPairSync, randomBytes } from "node:crypto";
 import { once } from "node:events";
 import { readFileSync, writeFileSync } from "node:fs";
 import { Agent, request } from "node:https";
@@ -61,12 +61,14 @@ function post(agent: Agent, url: string, body: object): Promise<void> {
 
 function startApiServer(programs: string, folder: string, host: string): ChildProcess {
   writeFileSync(join(folder, "tokens"), "bench,bench,1,system:masters\n");
+  const { privateKey } = generateKeyPairSync("rsa", { modulusLength: 2048 });
+  writeFileSync(join(folder, "accounts.key"), privateKey.export({ type: "pkcs1", format: "pem" }));
   const flags = {
     ...{ "etcd-servers": `https://${host}:2379`, "etcd-cafile": "ca.crt" },
     ...{ "etcd-certfile": "healthcheck-client.crt", "etcd-keyfile": "healthcheck-client.key" },
     ...{ "bind-address": host, "advertise-address": host, "endpoint-reconciler-type": "none" },
     ...{ "tls-cert-file": "server.crt", "tls-private-key-file": "server.key", "token-auth-file": "tokens" },
-    ...{ "service-account-key-file": "server.key", "service-account-signing-key-file": "server.key" },
+    ...{ "service-account-key-file": "accounts.key", "service-account-signing-key-file": "accounts.key" },
     ...{ "service-account-issuer": "bench", "service-cluster-ip-range": "10.96.0.0/16" },
   };
   const args = Object.entries(flags).map(([name, value]) => `--${name}=${value}`);

@@ -4,7 +4,7 @@
  */
 import { ControlPlaneLab } from "../test/control-plane/control-plane-lab.ts";
 import { inside } from "../test/control-plane/inside.ts";
-import { Disasters } from "../test/control-plane/restore/disasters.ts";
+import { etcdctl, firstBackup } from "../test/control-plane/restore/first-backup.ts";
 import { table } from "./table.ts";
 
 const megabytes = Number(process.argv[2] ?? 100);
@@ -15,13 +15,12 @@ const manifests = "/etc/kubernetes/manifests";
 
 const lab = await ControlPlaneLab.open();
 try {
-  const disasters = new Disasters(lab, wanted);
   await lab.apply(wanted);
-  const fill = `for i in $(seq ${megabytes}); do head -c 750000 /dev/urandom | base64 -w0 | ${disasters.etcdctl} --endpoints=https://127.0.0.1:2379 put /bench/$i; done`;
+  const fill = `for i in $(seq ${megabytes}); do head -c 750000 /dev/urandom | base64 -w0 | ${etcdctl} --endpoints=https://127.0.0.1:2379 put /bench/$i; done`;
   await inside(lab.place, await lab.instance("life-b"), fill);
   await lab.clients.start();
-  const { id } = await disasters.backUp();
-  const [manual, planned] = [await byHand(disasters), await byQuorate(id)];
+  const id = await firstBackup(lab, wanted, "life-b");
+  const [manual, planned] = [await byHand(), await byQuorate(id)];
   const rows = [
     ["by hand, with the snapshot on each disk", manual.toFixed(1), "1.00"],
     ["quorate restore, from the seed's creation", planned.toFixed(1), (planned / manual).toFixed(2)],
@@ -32,9 +31,9 @@ try {
 }
 
 /** Stops all members, restores each at the same time, and starts them. Copying the snapshot is not counted. */
-async function byHand(disasters: Disasters): Promise<number> {
+async function byHand(): Promise<number> {
   const members = await Promise.all(
-    disasters.members.map(async (name) => ({
+    ["life-b", "life-c", "life-d"].map(async (name) => ({
       ...(await lab.instance(name)),
       peer: `https://${await lab.internalIp(name)}:2380`,
     })),
@@ -46,9 +45,7 @@ async function byHand(disasters: Disasters): Promise<number> {
   await onAll(
     () => `mv ${manifests}/kube-apiserver.yaml /tmp/; while pgrep --exact kube-apiserver; do sleep 0.2; done`,
   );
-  await onAll(
-    () => `systemctl stop quorate-agent; sleep 1; ${disasters.etcdctl} ${source} snapshot save /var/lib/backup.db`,
-  );
+  await onAll(() => `systemctl stop quorate-agent; sleep 1; ${etcdctl} ${source} snapshot save /var/lib/backup.db`);
   const started = Date.now();
   await onAll(() => `mv ${manifests}/etcd.yaml /tmp/; while pgrep --exact etcd; do sleep 0.2; done`);
   const cluster = members.map(({ name, peer }) => `${name}=${peer}`).join();

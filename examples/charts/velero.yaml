@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../schema/cluster.schema.json
 # Each night, Velero copies objects to a bucket and takes snapshots of volumes. It needs no key.
-# Grant its rights as docs/workloads.md says, and replace 123456789012 with your project's number.
+# Grant its rights as docs/workloads.md says, and replace acme-prod, its number 123456789012, and the cluster's name in `cluster-velero`.
 apiVersion: quorate.dev/v1
 kind: Cluster
 metadata:
@@ -23,8 +23,10 @@ spec:
     - name: general
       zones: [europe-west1-b, europe-west1-c, europe-west1-d]
       size: 3
+      diskSizeGb: 50
   addons:
     network: flannel
+    persistentDisk: true
     volumeSnapshots: true
     charts:
       - name: velero

@@ -36,6 +36,8 @@ const remedies: Partial<Record<Gate["check"], string>> = {
     "The instance keeps trying, and no other one was changed meanwhile. Remove the cause and apply again, or revert the change of version and apply that",
   "backup-recent": "`quorate doctor` checks the bucket. Then run the same command again",
   defragmented: defragmentAgain,
+  "nodes-drained":
+    "`kubectl get poddisruptionbudgets --all-namespaces` shows what allows no eviction. Then run the same command again: it continues from this step",
   "balancers-gone":
     "`kubectl describe service` shows the cause. Then run the same command again, or add --keep-balancers to delete the cluster anyway",
 };

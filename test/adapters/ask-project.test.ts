@@ -54,12 +54,20 @@ describe("D12: a project of the local cloud", () => {
     expect(client.cloud.journal()).toEqual([]);
   });
 
-  test("has the quota for the README's cluster", async () => {
-    const { look } = await start();
+  test("has the quota for the README's cluster, even if it is new", async () => {
+    const { client, look } = await start({ newProjects: true });
+    const serviceIds = ["compute", "secretmanager", "iam"].map((api) => `${api}.googleapis.com`);
+    await client.call("POST", "/v1/projects/acme-prod/services:batchEnable", { serviceIds });
     const file = "examples/whole-cluster.yaml";
     const { spec } = parseClusterFile(readFileSync(file, "utf8"), file);
     if (spec === undefined) throw new Error(`${file} is invalid`);
-    expect(await look({ ...subject, spec })).toEqual([]);
+    const lacks = async (diskSizeGb?: number) => {
+      const workers = spec.workers.map((pool) => ({ ...pool, ...(diskSizeGb && { diskSizeGb }) }));
+      const findings = await look({ ...subject, spec: { ...spec, workers } });
+      return findings.map((each) => each.subject).filter((about) => /quota/i.test(about));
+    };
+    expect(await lacks()).toEqual([]);
+    expect(await lacks(100)).toHaveLength(1);
   });
 
   test("names the permissions that the caller lacks", async () => {

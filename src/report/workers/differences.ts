@@ -56,6 +56,7 @@ function differences(was: Pool, is: Pool): readonly string[] {
     ...value("zones", zones),
     ...value("Kubernetes", ({ kubernetesVersion }) => kubernetesVersion),
     ...value("image", ({ image }) => image),
+    ...(was.mirrors === is.mirrors ? [] : ["other mirrors"]),
     ...list("label", ({ labels = [] }) => labels),
   ];
 }

@@ -2,12 +2,11 @@ import { expect } from "@jest/globals";
 import { clientNamespace } from "../../../src/rehearse/client.ts";
 import { nodeNames, region, replicaNames, type Wanted } from "../../kit/cluster/cluster-text.ts";
 import { carryOut, endpointIp } from "../../kit/journal/inventory.ts";
-import { backupBucket } from "../../kit/local-cloud/backups.ts";
 import type { ControlPlaneLab } from "../control-plane-lab.ts";
 import { inside } from "../inside.ts";
+import { etcdctl, firstBackup } from "./first-backup.ts";
 
 const password = "kept-across-disasters";
-const pki = "/etc/kubernetes/pki/etcd";
 
 /** A backup, and a time before which every acknowledged write is in it. */
 export interface Taken {
@@ -18,9 +17,6 @@ export interface Taken {
 /** Checks, from outside the product, that a real cluster comes back with its data. */
 export class Disasters {
   readonly members: readonly string[];
-  /** Runs etcdctl in a member's shell. Real machines have it only in etcd's image. */
-  readonly etcdctl = `$(command -v etcdctl || find /var/lib/containerd -name etcdctl -type f -print -quit) \
-    --cacert=${pki}/ca.crt --cert=${pki}/healthcheck-client.crt --key=${pki}/healthcheck-client.key`;
   readonly #lab: ControlPlaneLab;
   readonly #wanted: Wanted;
   /** The times whose writes earlier restores have given up. */
@@ -45,13 +41,7 @@ export class Disasters {
       `--from-literal=password=${password}`,
     );
     const before = Date.now();
-    await lab.quorate("apply", await lab.bench.write({ ...this.#wanted, backupBucket }));
-    let id = "";
-    await lab.until("there is a backup", async () => {
-      id = Object((await lab.report(this.members[0] ?? ""))["backup"]).id ?? "";
-      return id !== "";
-    });
-    return { id, before };
+    return { id: await firstBackup(lab, this.#wanted, this.members[0] ?? ""), before };
   }
 
   /** Returns the cluster's present revision. */
@@ -108,7 +98,7 @@ export class Disasters {
   async #hashes(): Promise<number[]> {
     const words = `--endpoints=https://127.0.0.1:2379 endpoint hashkv --cluster --rev=${await this.revision()} --write-out=json`;
     const found: { HashKV: { hash: number } }[] = JSON.parse(
-      await inside(this.#lab.place, await this.#lab.instance(this.members[0] ?? ""), `${this.etcdctl} ${words}`),
+      await inside(this.#lab.place, await this.#lab.instance(this.members[0] ?? ""), `${etcdctl} ${words}`),
     );
     expect(found).toHaveLength(this.members.length);
     return found.map(({ HashKV }) => HashKV.hash);

@@ -32,7 +32,7 @@ describe("whether pods have somewhere to go (R18)", () => {
     ["the last pool removed", [web()], []],
     ["the last untainted pool removed", [web(), batch({ taints })], [batch({ taints })]],
     ["the last tainted pool removed", [web({ taints })], []],
-    ["a taint on a pool that scales from zero", [web(scaled(0, 6))], [web({ ...scaled(0, 6), taints })]],
+    ["a taint on an autoscaled pool", [web(scaled(0, 6))], [web({ ...scaled(3, 6), taints })]],
     ["an untainted pool without nodes", [web(), batch({ size: 0 })], [batch({ size: 0 })]],
   ])("workloads stop: %s", (_, from, to) => {
     const plan = planOf(from, to);
@@ -43,7 +43,7 @@ describe("whether pods have somewhere to go (R18)", () => {
 
   test.each<[string, Pools, Pools]>([
     ["a mere preference", [web()], [web({ taints: ["a:PreferNoSchedule"] })]],
-    ["a pool that scales from zero", [web()], [web(scaled(0, 6))]],
+    ["a pool that becomes autoscaled", [web()], [web(scaled(3, 6))]],
     ["a taint that goes", [web({ taints })], [web()]],
     ["half as many nodes of twice the size", [web()], [web({ size: 3, machineType: "e2-standard-8" })]],
     ["a label that another pool has", [web({ labels }), batch({ labels })], [web(), batch({ labels })]],
@@ -58,6 +58,14 @@ describe("whether pods have somewhere to go (R18)", () => {
     const plan = planOf(from, to);
     expect(placement(plan)).toEqual([]);
     expect(headlineOf(plan)).toMatch(/, without interruption$/);
+  });
+
+  test("a replacement warns if the new pool starts empty, or if all old nodes drain at once", () => {
+    const texts = (keys: Keys) => planRisks(planOf([web()], [web({ spot: true, ...keys })])).map(({ text }) => text);
+    expect(texts(scaled(0, 6))).toContainEqual(expect.stringMatching(/^Starts the new pool web without nodes/));
+    const atOnce = expect.stringMatching(/^Drains all nodes of pool web at once/);
+    for (const maxUnavailable of ["100%", 6]) expect(texts({ rollout: { maxUnavailable } })).toContainEqual(atOnce);
+    expect(texts({ rollout: { maxUnavailable: 5 } })).not.toContainEqual(atOnce);
   });
 
   test.each<[string, Pools, Pools]>([

@@ -25,7 +25,8 @@ def refresh(api: tls.Client, lease: Lease):
     for node in listing.objects(api, listing.NODES, labelSelector=POOL_LABEL):
         notes, boot = node["metadata"].get("annotations", {}), node["status"]["nodeInfo"]["bootID"]
         labels = node["metadata"]["labels"]
-        if _LEFT_OUT in notes:
+        # A drain that has begun meanwhile needs the label.
+        if _LEFT_OUT in notes and labels.get(stages.LABEL) != stages.EXCLUDED:
             _change(api, node, {_LEFT_OUT: None}, {stages.EXCLUDE_LABEL: None})
         elif notes.get(_BOOT, boot) != boot and is_due and not labels.keys() & {stages.EXCLUDE_LABEL, stages.LABEL}:
             _change(api, node, {_BOOT: boot, _LEFT_OUT: "true"}, {stages.EXCLUDE_LABEL: "true"})

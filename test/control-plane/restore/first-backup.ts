@@ -1,0 +1,20 @@
+import type { Wanted } from "../../kit/cluster/cluster-text.ts";
+import { backupBucket } from "../../kit/local-cloud/backups.ts";
+import type { ControlPlaneLab } from "../control-plane-lab.ts";
+
+const pki = "/etc/kubernetes/pki/etcd";
+
+/** Runs etcdctl in a member's shell. Real machines have it only in etcd's image. */
+export const etcdctl = `$(command -v etcdctl || find /var/lib/containerd -name etcdctl -type f -print -quit) \
+  --cacert=${pki}/ca.crt --cert=${pki}/healthcheck-client.crt --key=${pki}/healthcheck-client.key`;
+
+/** Turns backups on, and returns the ID of the first that this member knows of. */
+export async function firstBackup(lab: ControlPlaneLab, wanted: Wanted, member: string): Promise<string> {
+  await lab.quorate("apply", await lab.bench.write({ ...wanted, backupBucket }));
+  let id = "";
+  await lab.until("there is a backup", async () => {
+    id = Object((await lab.report(member))["backup"]).id ?? "";
+    return id !== "";
+  });
+  return id;
+}
