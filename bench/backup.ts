@@ -31,7 +31,7 @@ import quorate.roles
 from quorate.backup.duty import Backups
 from quorate.etcd.client import member_at
 given = json.load(sys.stdin)
-settings = types.SimpleNamespace(project="bench", cluster="bench", name=given["name"], kubernetes_version="1.36.3")
+settings = types.SimpleNamespace(project="bench", cluster="bench", name=given["name"], kubelet_version="1.36.3")
 backups, start = Backups(settings, given["host"]), time.time()
 backups.run(member_at(given["host"]))
 assert backups.report()["backup"]["id"], "no backup was taken"
