@@ -4,7 +4,8 @@ import { CloudError } from "./cloud-error.ts";
 import { queryOf, type Reply, type Request } from "./request.ts";
 
 const keepAliveMs = 610_000;
-const largestBody = 64 * 1024 * 1024;
+/** Objects are kept as base64 text, and a string ends at 512 MiB. */
+const largestBody = 256 * 1024 * 1024;
 
 /**
  * An HTTP server on a port of 127.0.0.1, or on a socket of the file system, that answers with what `answer` gives or
