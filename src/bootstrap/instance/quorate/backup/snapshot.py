@@ -6,6 +6,7 @@ import json
 import mmap
 import os
 import struct
+import time
 from collections.abc import Iterator
 
 from quorate.etcd.client import Etcd
@@ -15,16 +16,21 @@ _BOLT_MAGIC = 0xED0CDAED
 # The size of a page's header, and of each element after it.
 _HEADER = 16
 _BRANCH = 1
+# etcd sends a snapshot as fast as it is read, which delays writes. So it is read slowly, but within two minutes.
+_BYTES_PER_SECOND = 5_000_000
+_LONGEST_SECONDS = 120
 
 
 def save(etcd: Etcd, path: str) -> None:
     """Streams a member's snapshot into a file that only root can read. OSError, ValueError."""
+    rate, start = max(_BYTES_PER_SECOND, etcd.status().data_bytes / _LONGEST_SECONDS), time.monotonic()
     with open(path, "wb", opener=lambda name, flags: os.open(name, flags, 0o600)) as file, etcd.snapshot() as lines:
         for line in lines:
             message = json.loads(line)
             if "result" not in message:
                 raise OSError(f"etcd ended the snapshot: {message}")
             file.write(base64.b64decode(message["result"].get("blob", "")))
+            time.sleep(max(0, start + file.tell() / rate - time.monotonic()))
 
 
 def blocks(path: str, count: int) -> Iterator[bytes]:
