@@ -571,7 +571,7 @@ export type ClusterDocument = {
        */
       readonly persistentDisk?: boolean;
       /**
-       * Whether the CSI driver also takes snapshots of disks. It implies persistentDisk. You install Kubernetes' snapshot controller.
+       * Whether Quorate installs the snapshot controller and a default VolumeSnapshotClass for persistent disks. It implies persistentDisk.
        */
       readonly volumeSnapshots?: boolean;
       /**
