@@ -13,6 +13,8 @@ const pages = ["README.md", ...readdirSync("docs").map((name) => join("docs", na
 const parts = pages.flatMap((path) =>
   [...readFileSync(path, "utf8").matchAll(/^```yaml\n([\s\S]*?)^```/gm)]
     .map(([, text = ""]) => ({ path, text }))
+    // Objects of Kubernetes have the same top-level keys.
+    .filter(({ text }) => !/^apiVersion: \S+\.k8s\.io\//m.test(text))
     .filter(({ text }) => Object.keys(parse(text)).every((key) => /^(?:apiVersion|kind|metadata|spec)$/.test(key))),
 );
 
