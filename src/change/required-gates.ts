@@ -13,9 +13,11 @@ import {
   healthyMembers,
   healthyServers,
   isSpareable,
+  named,
   type Proposal,
   readyChecks,
   restarts,
+  restartsEtcd,
 } from "./situation.ts";
 import { versionGates } from "./upgrade/gates.ts";
 
@@ -44,9 +46,9 @@ const rules: readonly Rule[] = [
     before: ({ before, fleet }, name) => [
       ...(fleet.serves ? endpointSteps(before).released(before, name) : []),
       ...(fleet.votes ? whileDown : []),
-      ...(fleet.votes && fleet.serves ? ledElsewhere : []),
     ],
   },
+  { who: stoppingEtcd, before: ({ fleet }) => (fleet.votes && fleet.serves ? ledElsewhere : []) },
   {
     who: leaving,
     before: ({ before, fleet }, name) => [
@@ -113,6 +115,15 @@ function stopping({ subject, before, after, health, fleet }: Change): string[] {
   const [was, becomes] = [find(before, fleet, subject), find(after, fleet, subject)];
   const stops = was?.running === true && becomes !== undefined && (!becomes.running || restarts(was, becomes, fleet));
   return stops && isSpareable({ current: before, health }, fleet, subject) ? [subject] : [];
+}
+
+/** Who is stopped together with its member of etcd. */
+function stoppingEtcd(change: Change): string[] {
+  const { before, after, fleet } = change;
+  return stopping(change).filter((name) => {
+    const becomes = named(after, fleet, name);
+    return !becomes.running || restartsEtcd(named(before, fleet, name), becomes);
+  });
 }
 
 /** Who loses its membership; or, after its removal was announced to all, its protection or what is left of its way to clients. */

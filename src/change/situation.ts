@@ -63,12 +63,19 @@ export function restarting(situation: Situation, fleet: Fleet): Instance[] {
 export function restarts(instance: Instance, wanted: Instance, { serves }: Pick<Fleet, "serves">): boolean {
   return (
     (serves && controlPlaneVersion(instance) !== controlPlaneVersion(wanted)) ||
+    restartsEtcd(instance, wanted) ||
+    instance.apiServer !== wanted.apiServer ||
+    !isDeepStrictEqual(instance.etcdServers, wanted.etcdServers)
+  );
+}
+
+/** True if the change restarts the instance's member of etcd, or the whole instance. */
+export function restartsEtcd(instance: Instance, wanted: Instance): boolean {
+  return (
     instance.etcdVersion !== wanted.etcdVersion ||
     instance.etcdQuota !== wanted.etcdQuota ||
     instance.machineType !== wanted.machineType ||
-    hasLegacyAgent(instance, wanted.startupScript) ||
-    instance.apiServer !== wanted.apiServer ||
-    !isDeepStrictEqual(instance.etcdServers, wanted.etcdServers)
+    hasLegacyAgent(instance, wanted.startupScript)
   );
 }
 

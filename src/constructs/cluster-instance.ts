@@ -119,6 +119,7 @@ export class ClusterInstance extends Construct {
       ...(instance.backup && { [metadataKey.backup]: literal(instance.backup) }),
       ...(instance.monitoring && { [metadataKey.monitoring]: literal(instance.monitoring) }),
       ...(instance.defragmentation && { [metadataKey.defragmentation]: String(instance.defragmentation) }),
+      ...(instance.keepsLeadership && { [metadataKey.keepsLeadership]: "true" }),
       [metadataKey.image]: instance.image,
       ...(instance.mirrors && { [metadataKey.mirrors]: literal(instance.mirrors) }),
       [metadataKey.startupScript]: startupScript,

@@ -193,6 +193,8 @@ export const metadataKey = {
   monitoring: "quorate-monitoring",
   /** A number. If it changes, the agent defragments its member of etcd. */
   defragmentation: "quorate-defragmentation",
+  /** "true": although the replica is drained, its member of etcd keeps running and may stay the leader. */
+  keepsLeadership: "quorate-keeps-leadership",
   image: "quorate-image",
   /** GCE's own: people log in by their IAM roles, so that nobody's SSH key gets into the metadata. */
   osLogin: "enable-oslogin",

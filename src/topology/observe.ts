@@ -120,6 +120,7 @@ function observeInstances(view: View, prefix: "replica" | "etcd"): readonly Inst
         ...(metadata.has(metadataKey.monitoring) ? { monitoring: metadata.text(metadataKey.monitoring) } : {}),
         ...(etcdQuota > 0 ? { etcdQuota } : {}),
         ...(defragmentation > 0 ? { defragmentation } : {}),
+        ...(metadata.text(metadataKey.keepsLeadership) === "true" ? { keepsLeadership: true as const } : {}),
         ...(metadata.has(metadataKey.charts) ? { charts: metadata.text(metadataKey.charts) } : {}),
         ...(metadata.has(metadataKey.seed) ? { seed: metadata.text(metadataKey.seed) } : {}),
         ...(metadata.has(metadataKey.mirrors) ? { mirrors: metadata.text(metadataKey.mirrors) } : {}),

@@ -36,6 +36,8 @@ export interface Instance {
   readonly backup?: string;
   /** How often its member of etcd was told to defragment. Absent: never. */
   readonly defragmentation?: number;
+  /** While it is drained for a restart of its API server alone: it does not transfer etcd's leadership. */
+  readonly keepsLeadership?: true;
   /** What its metrics need to know of the cluster, as JSON. Absent: it serves none. */
   readonly monitoring?: string;
   /** Hosts where its API server finds etcd, such as `prod-etcd-b.europe-west1-b`. Absent where etcd runs beside it. */

@@ -1,5 +1,6 @@
 import { afterEach, beforeAll, expect, test } from "@jest/globals";
 import { ensureKubernetes } from "../../scripts/kubernetes/programs.ts";
+import { ask } from "../kit/python.ts";
 import { EtcdCluster, type Seen } from "./etcd-cluster.ts";
 
 const buildMs = 20 * 60_000;
@@ -124,6 +125,25 @@ test(
   },
   testMs,
 );
+
+test("a replica that is drained for its API server alone keeps the leadership until traffic is back", async () => {
+  const turns = `from quorate.etcd.leader import Idleness
+def answer(*turns):
+    idleness = Idleness()
+    return [idleness.judge(now, attributes, not serving, serving) for now, attributes, serving in turns]`;
+  const [keeps, plain] = [{ "quorate-keeps-leadership": "true" }, { "quorate-role": "join" }];
+  const start = [
+    [0, {}, false],
+    [10, keeps, true],
+    [500, keeps, false],
+    [510, plain, false],
+  ];
+  const drainedAgain = [...start, [520, plain, true], [540, plain, false]];
+  expect(await ask(turns, [drainedAgain, [...start, [630, plain, false]]])).toEqual([
+    [false, false, false, false, false, true],
+    [false, false, false, false, true],
+  ]);
+});
 
 test(
   "a learner reports that it is one",

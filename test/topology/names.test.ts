@@ -131,6 +131,7 @@ test("names on GCE and keys of metadata stay the same for ever", () => {
     etcdQuota: "quorate-etcd-quota",
     monitoring: "quorate-monitoring",
     defragmentation: "quorate-defragmentation",
+    keepsLeadership: "quorate-keeps-leadership",
     mirrors: "quorate-mirrors",
     seed: "quorate-seed",
   });

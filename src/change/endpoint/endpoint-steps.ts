@@ -6,6 +6,7 @@ import type { Fleet } from "../../topology/fleet.ts";
 import type { ClusterSettings } from "../../topology/settings.ts";
 import type { Instance, Topology } from "../../topology/topology.ts";
 import type { Proposal, Situation } from "../situation.ts";
+import { withLeadership } from "./leadership.ts";
 import { loadBalanced } from "./load-balanced/load-balanced.ts";
 import { selfClosing } from "./self-closing.ts";
 
@@ -74,9 +75,11 @@ export function announceEndpoint(steps: readonly Step[]): readonly Diagnostic[] 
   return after ? (endpointSteps(after).announce?.(steps[0]?.before ?? null, after) ?? []) : [];
 }
 
-/** Takes traffic away from an instance that restarts; what does not serve has none. */
-export function drain(situation: Situation, fleet: Fleet, instance: Instance): Proposal | undefined {
-  return fleet.serves ? endpointSteps(situation.current).drain?.(situation, instance) : undefined;
+/** Takes traffic away from an instance that restarts; what does not serve has none. `etcdRuns`: only its API server restarts. */
+export function drain(situation: Situation, fleet: Fleet, instance: Instance, etcdRuns = false): Proposal | undefined {
+  const { current } = situation;
+  const step = fleet.serves ? endpointSteps(current).drain?.(situation, instance) : undefined;
+  return withLeadership(current, fleet, instance, step, etcdRuns);
 }
 
 /** Takes traffic away from an instance that leaves; what does not serve has none. */

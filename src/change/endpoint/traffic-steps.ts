@@ -12,6 +12,7 @@ import {
   type Situation,
   staying,
 } from "../situation.ts";
+import { yieldingLeadership } from "./leadership.ts";
 
 /**
  * Replicas that stay as they are and that get no traffic yet, or no more of it. Those that are known to be healthy come first: nobody
@@ -50,7 +51,7 @@ export function attachStep(
     subject: one ? first : current.settings.name,
     title,
     before: current,
-    after: { ...current, endpoint },
+    after: { ...yieldingLeadership(current, names), endpoint },
     endpoint: { interruption: "none", reason: "the other backends keep serving" },
     gates: readyToServe(current, names),
   };

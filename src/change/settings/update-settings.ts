@@ -2,6 +2,7 @@ import { sameTopology } from "../../topology/equal.ts";
 import { changedAll, instanceNames, serving } from "../../topology/fleet.ts";
 import type { Instance, Topology } from "../../topology/topology.ts";
 import { endpointSteps } from "../endpoint/endpoint-steps.ts";
+import { yieldingLeadership } from "../endpoint/leadership.ts";
 import { find, type Proposal, type Situation } from "../situation.ts";
 import { accessAfter } from "./secret-access.ts";
 import { settingsTitle } from "./settings-title.ts";
@@ -74,7 +75,7 @@ export function tidy(situation: Situation): Proposal | undefined {
   const { current, target } = situation;
   const secretAccess = accessAfter(situation);
   const after: Topology = {
-    ...current,
+    ...yieldingLeadership(current, instanceNames(current)),
     remove: current.remove.filter((name) => [...instanceNames(current), ...target.remove].includes(name)),
     endpoint: endpointSteps(current).shrink(current, target),
     secretAccess,

@@ -16,6 +16,7 @@ import {
   named,
   type Proposal,
   restarting,
+  restartsEtcd,
   type Situation,
 } from "../situation.ts";
 import { versionTitle, withRestartedVersions } from "../upgrade/restart.ts";
@@ -47,7 +48,8 @@ export function restartSafely(situation: Situation, fleet: Fleet): Proposal | un
   const replica =
     out ?? able.find(({ name }) => fleet.votes || healthyServers(situation, [name]).length > 0) ?? able[0];
   if (replica === undefined) return undefined;
-  return drain(situation, fleet, replica) ?? restart(situation, fleet, replica);
+  const etcdRuns = !restartsEtcd(replica, wanted(replica));
+  return drain(situation, fleet, replica, etcdRuns) ?? restart(situation, fleet, replica);
 }
 
 /**

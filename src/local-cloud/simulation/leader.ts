@@ -1,3 +1,4 @@
+import { metadataKey } from "../../topology/names.ts";
 import type { Machine } from "../driver.ts";
 import { type Alive, type Etcd, elect, type Member, promote, refusalToRemove, removeMember, voters } from "./etcd.ts";
 import { namedForRemoval } from "./machine-metadata.ts";
@@ -42,7 +43,7 @@ export function lead(world: World, key: string, times: ChangeTimes): void {
 /** A leader that gets no traffic hands over to a voter that does: it may be about to stop. */
 function yields(world: World, key: string, etcd: Etcd, leader: Machine, alive: Alive): boolean {
   const serves = (machine: Machine) => world.replicas.get(machine.id)?.idleSince === null;
-  if (serves(leader) || etcd.change !== null) return false;
+  if (serves(leader) || leader.metadata[metadataKey.keepsLeadership] === "true" || etcd.change !== null) return false;
   const serving = world.machines().filter(serves);
   const heir = voters(etcd).find(
     (member) => alive.has(member.id) && serving.some((machine) => world.dataOf(machine)?.memberId === member.id),

@@ -61,17 +61,40 @@ describe("C8: the steps", () => {
     ]);
   });
 
-  test("a replica waits for a backup, the one before it, its drain and another leader; the way back needs no backup (R14)", () => {
+  test("a replica waits for a backup, the one before it and its drain; the way back needs no backup (R14)", () => {
     expect(gates(plan("1.36.3", "1.37.3", whole).steps[4])).toEqual(
       expect.arrayContaining([
         "before backup-recent prod",
         "before versions-run prod-b",
         "before drained prod-c",
-        "before not-leader prod-c",
         "after versions-run prod-c",
       ]),
     );
     expect(plan("1.36.8", "1.36.3", whole).steps.flatMap(gates).join()).not.toContain("backup-recent");
+  });
+
+  test("leadership moves only if etcd restarts, also after an interrupted upgrade has drained the replica (R12)", () => {
+    const keeping = ({ steps }: Pick<Plan, "steps">) =>
+      steps.slice(0, 3).map((step) => [step.kind, step.after?.replicas[0]?.keepsLeadership ?? false]);
+    const [kubernetes, etcd] = [plan("1.36.3", "1.36.8"), plan("1.36.3", "1.36.3 etcd 3.7.5")];
+    expect(keeping(kubernetes)).toEqual([
+      ["drain-backend", true],
+      ["update-replica", true],
+      ["attach-backend", false],
+    ]);
+    expect(kubernetes.steps.flatMap(gates).join()).not.toContain("not-leader");
+    expect(keeping(etcd).flat()).not.toContain(true);
+    expect(gates(etcd.steps[1])).toContain("before not-leader prod-b");
+
+    const drained = after(1, "1.36.3", "1.36.8");
+    expect(keeping(planChange(drained, at("1.36.3")))).toEqual([["attach-backend", false]]);
+    expect(keeping(planChange(drained, at("1.36.3", { machineType: "n2-standard-8" })))).toEqual([
+      ["update-settings", false],
+      ["update-replica", false],
+      ["attach-backend", false],
+    ]);
+    const attached = { ...drained, endpoint: at("1.36.3").endpoint };
+    expect(keeping(planChange(attached, at("1.36.3")))).toEqual([["update-settings", false]]);
   });
 
   test("an etcd node waits until the one before it runs the new version", () => {

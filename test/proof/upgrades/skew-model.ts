@@ -52,6 +52,9 @@ export class SkewModel {
       );
       if (restarts(was, after) && restarting.length > 0)
         broken.push(`R12: ${restarting.map(([name]) => name)} may still be restarting`);
+      const moves = !was.keepsLeadership && gates.some(({ check }) => check === "not-leader");
+      if (was.etcdVersion !== is.etcdVersion && before.replicas.length > 2 && serves(before, is.name) && !moves)
+        broken.push(`R12: ${is.name} may still lead`);
       this.#pending.set(is.name, this.#pending.get(is.name) ?? was);
     }
     broken.push(...this.#skew(after));

@@ -11,6 +11,24 @@ from quorate.settings import AnnouncedMembers
 
 # What each agent tells the others. Outside of what Kubernetes keeps in etcd.
 _SERVING = "/quorate/serving/"
+# Seconds that a load balancer may take to send traffic to a replica again.
+_RETURN_SECONDS = 120
+
+
+class Idleness:
+    """Whether a replica may be about to stop its etcd: it is drained, and not only for a restart of its API server."""
+
+    def __init__(self) -> None:
+        self._keeps_until = 0.0
+
+    def judge(self, now: float, attributes: dict[str, str], drained: bool, serving: bool) -> bool:
+        """`attributes`: the instance's metadata, or nothing until it is read."""
+        # The key goes when the replica returns to the endpoint, which is before the first traffic arrives.
+        if attributes.get("quorate-keeps-leadership") == "true":
+            self._keeps_until = now + _RETURN_SECONDS
+        elif serving:
+            self._keeps_until = 0.0
+        return drained and bool(attributes) and now >= self._keeps_until
 
 
 class Leader:

@@ -1,6 +1,7 @@
 """A replica of the control plane: kubeadm's components with a member of etcd beside them."""
 
 import os
+import time
 from dataclasses import replace
 
 from quorate import tls
@@ -15,7 +16,7 @@ from quorate.endpoint import endpoint_of
 from quorate.etcd import manifest
 from quorate.etcd.client import Etcd, member_at
 from quorate.etcd.identity import is_etcd_settled
-from quorate.etcd.leader import Leader
+from quorate.etcd.leader import Idleness, Leader
 from quorate.etcd.takeover import Takeover
 from quorate.etcd.upkeep import Defragmentation
 from quorate.kubeadm.place import place_of_etcd
@@ -90,10 +91,12 @@ class Agent(ServingLoop):
         self._defragmentation = Defragmentation()
         self._local: Etcd | None = None
         self._view = status.ABSENT
-        self._drained = self._serving = False
+        self._idleness = Idleness()
+        self._idle = self._serving = False
 
     def _observe(self):
-        self._drained, self._serving = self._look()
+        drained, self._serving = self._look()
+        self._idle = self._idleness.judge(time.monotonic(), self.attributes, drained, self._serving)
         options = self._keep_options()
         local = self._local = member_at("127.0.0.1") if os.path.exists(_CERTIFICATE) and is_etcd_settled() else None
         self._view = (self._try("etcd", lambda: status.look(local)) if local else None) or status.ABSENT
@@ -101,7 +104,7 @@ class Agent(ServingLoop):
         return status.report(
             self._settings.name,
             self._view,
-            drained=self._drained,
+            drained=drained,
             reached=self._serving,
             accepts_endpoint=self._traffic.accepted,
             api_ready=self._ready,
@@ -125,4 +128,4 @@ class Agent(ServingLoop):
         ]
 
     def _lead(self, local: Etcd, own_id: str):
-        self._tidy_nodes(self._leader.act(local, own_id, self._announced, self._drained))
+        self._tidy_nodes(self._leader.act(local, own_id, self._announced, self._idle))
