@@ -8,8 +8,8 @@ import { etcdctl, firstBackup } from "../test/control-plane/restore/first-backup
 import { table } from "./table.ts";
 
 const megabytes = Number(process.argv[2] ?? 100);
-if (!Number.isInteger(megabytes) || megabytes < 1 || megabytes > 200)
-  throw new Error("Give the size of the database in whole megabytes. The local cloud holds at most 200");
+if (!Number.isInteger(megabytes) || megabytes < 1 || megabytes > 1500)
+  throw new Error("Give the size of the database in whole megabytes. The local cloud holds at most 1500");
 const wanted = { zones: "bcd" };
 const data = "/var/lib/quorate-etcd/data";
 const manifests = "/etc/kubernetes/manifests";

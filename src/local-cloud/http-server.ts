@@ -4,8 +4,8 @@ import { CloudError } from "./cloud-error.ts";
 import { queryOf, type Reply, type Request } from "./request.ts";
 
 const keepAliveMs = 610_000;
-/** Objects are kept as base64 text, and a string ends at 512 MiB. */
-const largestBody = 256 * 1024 * 1024;
+/** Objects are kept in memory, and Node.js reads and hashes less than 2 GiB at once. */
+const largestBody = 2_000_000_000;
 
 /**
  * An HTTP server on a port of 127.0.0.1, or on a socket of the file system, that answers with what `answer` gives or

@@ -1,6 +1,7 @@
 import { appendFileSync, existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import type { JournalEntry } from "./journal.ts";
+import { md5Of } from "./storage/objects.ts";
 import type { StoredObject } from "./storage/stored-object.ts";
 
 /** What is kept between two runs of a local cloud. */
@@ -9,10 +10,11 @@ export interface SavedState {
   readonly driver: unknown;
 }
 
-type SavedObject = StoredObject & { readonly file?: string };
+/** An object in `state.json`. `content` is base64, and empty if `file` has the bytes. */
+type SavedObject = Omit<StoredObject, "content" | "md5Hash"> & { readonly content: string; readonly file?: string };
 
-function withObjects(state: SavedState, change: (object: SavedObject) => SavedObject): SavedState {
-  const objects = (state.store["objects"] ?? []) as readonly (readonly [string, SavedObject])[];
+function withObjects<From, To>(state: SavedState, change: (object: From) => To): SavedState {
+  const objects = (state.store["objects"] ?? []) as readonly (readonly [string, From])[];
   return { ...state, store: { ...state.store, objects: objects.map(([key, object]) => [key, change(object)]) } };
 }
 
@@ -38,20 +40,21 @@ export class StateDirectory {
   /** The saved state; null in a new directory. */
   load(): SavedState | null {
     if (!existsSync(this.#state)) return null;
-    return withObjects(JSON.parse(readFileSync(this.#state, "utf8")), ({ file, ...object }) =>
-      file === undefined ? object : { ...object, content: readFileSync(join(this.path, file), "utf8") },
-    );
+    return withObjects(JSON.parse(readFileSync(this.#state, "utf8")), ({ file, ...object }: SavedObject) => {
+      const content = file === undefined ? Buffer.from(object.content, "base64") : readFileSync(join(this.path, file));
+      return { ...object, content, md5Hash: md5Of(content) } satisfies StoredObject;
+    });
   }
 
   save(state: SavedState): void {
     const next = `${this.#state}.next`;
-    writeFileSync(next, JSON.stringify(withObjects(state, (object) => this.#setAside(object))));
+    writeFileSync(next, JSON.stringify(withObjects(state, (object: StoredObject) => this.#setAside(object))));
     renameSync(next, this.#state);
   }
 
   /** Writes a backup to a file of its own, once: the state is saved after every call. */
-  #setAside(object: SavedObject): SavedObject {
-    if (!object.name.endsWith(".db")) return object;
+  #setAside({ md5Hash: _, ...object }: StoredObject): SavedObject {
+    if (!object.name.endsWith(".db")) return { ...object, content: object.content.toString("base64") };
     const file = join("objects", object.generation);
     const path = join(this.path, file);
     if (!existsSync(path)) {

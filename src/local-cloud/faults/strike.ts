@@ -34,7 +34,9 @@ interface Call {
 
 /** Returns the service account that a request's body gives a role or an instance to. */
 export function accountIn(content: Buffer): string | undefined {
-  return /"(?:serviceAccount:|email":\s*")([\w-]+@[\w-]+\.iam\.gserviceaccount\.com)"/.exec(content.toString())?.[1];
+  // An upload may be longer than any string.
+  const text = content.toString("utf8", 0, 2 ** 20);
+  return /"(?:serviceAccount:|email":\s*")([\w-]+@[\w-]+\.iam\.gserviceaccount\.com)"/.exec(text)?.[1];
 }
 
 /** The fault that strikes this call, counted in the store; the oldest, where several would. */

@@ -12,6 +12,9 @@ export interface Preconditions {
 
 const keyOf = (bucket: string, name: string): string => `${bucket}/${name}`;
 
+/** Returns the MD5 hash as Cloud Storage writes it. */
+export const md5Of = (bytes: Buffer): string => createHash("md5").update(bytes).digest("base64");
+
 /** The object, or 404. */
 export function readObject(store: Store, bucket: string, name: string, conditions: Preconditions = {}): StoredObject {
   const object = store.objects.get(keyOf(bucket, name));
@@ -34,7 +37,8 @@ export function writeObject(
   const before = store.objects.get(key)?.generation;
   const written = {
     ...rest,
-    content: bytes.toString("base64"),
+    content: bytes,
+    md5Hash: md5Of(bytes),
     generation: before !== undefined && BigInt(before) >= BigInt(generation) ? String(BigInt(before) + 1n) : generation,
     metageneration: "1",
     createdAt: now,
@@ -71,8 +75,7 @@ export function listObjects(
 
 /** What the JSON API answers for an object. */
 export function objectView(object: StoredObject): Readonly<Record<string, unknown>> {
-  const { bucket, name, generation, metageneration, contentType, metadata } = object;
-  const bytes = Buffer.from(object.content, "base64");
+  const { bucket, name, generation, metageneration, contentType, metadata, content, md5Hash } = object;
   const time = new Date(object.createdAt).toISOString();
   return {
     kind: "storage#object",
@@ -82,8 +85,8 @@ export function objectView(object: StoredObject): Readonly<Record<string, unknow
     generation,
     metageneration,
     contentType,
-    size: String(bytes.length),
-    md5Hash: createHash("md5").update(bytes).digest("base64"),
+    size: String(content.length),
+    md5Hash,
     etag: Buffer.from(generation).toString("base64"),
     storageClass: "STANDARD",
     timeCreated: time,

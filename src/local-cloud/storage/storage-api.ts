@@ -1,11 +1,18 @@
-import { createHash } from "node:crypto";
 import { CloudError, notImplemented } from "../cloud-error.ts";
 import { getPolicy, setPolicy } from "../identity/policies.ts";
 import { ok, type Reply, type Request } from "../request.ts";
 import type { Store } from "../store.ts";
 import { bucketView, createBucket, findBucket, updateBucket } from "./buckets.ts";
 import { parseMultipart } from "./multipart.ts";
-import { deleteObject, listObjects, objectView, type Preconditions, readObject, writeObject } from "./objects.ts";
+import {
+  deleteObject,
+  listObjects,
+  md5Of,
+  objectView,
+  type Preconditions,
+  readObject,
+  writeObject,
+} from "./objects.ts";
 import type { StoredObject } from "./stored-object.ts";
 
 const bucketName = /^[a-z0-9][a-z0-9._-]{1,61}[a-z0-9]$/;
@@ -77,7 +84,7 @@ function answerUpload(store: Store, request: Request, bucket: string, now: numbe
   if (typeof name !== "string" || name === "")
     throw new CloudError(400, "required", "Required object name is missing.");
   const md5 = parts.metadata["md5Hash"];
-  if (md5 !== undefined && md5 !== createHash("md5").update(parts.bytes).digest("base64"))
+  if (md5 !== undefined && md5 !== md5Of(parts.bytes))
     throw new CloudError(400, "invalid", "The provided MD5 hash does not match the calculated one.");
   const custom = parts.metadata["metadata"];
   const object = {
@@ -123,7 +130,7 @@ function inRange(reply: Reply, { headers }: Request): Reply {
 }
 
 function contentReply(object: StoredObject): Reply {
-  const bytes = Buffer.from(object.content, "base64");
+  const bytes = object.content;
   return {
     status: 200,
     body: bytes,
@@ -133,7 +140,7 @@ function contentReply(object: StoredObject): Reply {
       "x-goog-metageneration": object.metageneration,
       "x-goog-stored-content-length": String(bytes.length),
       "x-goog-stored-content-encoding": "identity",
-      "x-goog-hash": `md5=${objectView(object)["md5Hash"]}`,
+      "x-goog-hash": `md5=${object.md5Hash}`,
       "last-modified": new Date(object.createdAt).toUTCString(),
     },
   };
