@@ -1,15 +1,43 @@
 import { expect, test } from "@jest/globals";
+import { parseDocument } from "yaml";
+import { NEXT_KUBERNETES_VERSION } from "../../scripts/kubernetes/programs.ts";
+import { ensureNextReleases } from "../../scripts/kubernetes/releases.ts";
 import { ControlPlaneLab } from "../control-plane/control-plane-lab.ts";
-import { untilReady } from "../control-plane/workloads/reach.ts";
+import { reportedBackup } from "../control-plane/restore/first-backup.ts";
+import { fields, untilReady } from "../control-plane/workloads/reach.ts";
 import { readmeCluster } from "../control-plane/workloads/readme-cluster.ts";
+import { backupBucket } from "../kit/local-cloud/backups.ts";
 import { exclusions } from "./exclusions.ts";
 import type { Result } from "./ginkgo-report.ts";
 import { runConformance } from "./run-conformance.ts";
 
+const log = (line: string) => void process.stderr.write(`${line}\n`);
+const file = parseDocument(readmeCluster());
+const apply = async (lab: ControlPlaneLab) => log(await lab.quorate("apply", await lab.bench.write(String(file))));
+
+/** What the cluster can go through before the tests. `QUORATE_AFTER=upgrade,restore` selects, in that order. */
+const changes: Record<string, (lab: ControlPlaneLab) => Promise<void>> = {
+  async upgrade(lab) {
+    file.setIn(["spec", "kubernetesVersion"], NEXT_KUBERNETES_VERSION);
+    await apply(lab);
+    const kubelets = await fields(lab, "status.nodeInfo.kubeletVersion", "nodes");
+    expect(new Set(kubelets)).toEqual(new Set([`v${NEXT_KUBERNETES_VERSION}`]));
+  },
+  async restore(lab) {
+    file.setIn(["spec", "etcd", "backup", "bucket"], backupBucket);
+    await apply(lab);
+    log(await lab.quorate("restore", "cluster.yaml", await reportedBackup(lab, "prod-b")));
+  },
+};
+
 async function runOnNewCluster(): Promise<readonly Result[]> {
-  const lab = await ControlPlaneLab.open("machines");
+  const before = (process.env["QUORATE_AFTER"] ?? "").split(",").filter(Boolean);
+  expect(Object.keys(changes)).toEqual(expect.arrayContaining(before));
+  const releases = before.includes("upgrade") ? await ensureNextReleases({ log }) : undefined;
+  const lab = await ControlPlaneLab.open("machines", [], undefined, releases);
   try {
-    await lab.quorate("apply", await lab.bench.write(readmeCluster()));
+    await apply(lab);
+    for (const change of before) await changes[change]?.(lab);
     await untilReady(lab, 6, "nodes");
     return await runConformance(lab, process.env["QUORATE_FOCUS"]);
   } finally {

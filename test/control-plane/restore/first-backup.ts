@@ -11,6 +11,11 @@ export const etcdctl = `$(command -v etcdctl || find /var/lib/containerd -name e
 /** Turns backups on, and returns the ID of the first that this member knows of. */
 export async function firstBackup(lab: ControlPlaneLab, wanted: Wanted, member: string): Promise<string> {
   await lab.quorate("apply", await lab.bench.write({ ...wanted, backupBucket }));
+  return reportedBackup(lab, member);
+}
+
+/** Waits until this member knows of a backup, and returns its ID. */
+export async function reportedBackup(lab: ControlPlaneLab, member: string): Promise<string> {
   let id = "";
   await lab.until("there is a backup", async () => {
     id = Object((await lab.report(member))["backup"]).id ?? "";
