@@ -152,12 +152,13 @@ export const statusReport = z.object({
   upgradeWaitsFor: reason.nullish().catch(null),
   bootDiskFreeMiB: z.int().min(0).nullish(),
   /**
-   * Some of what could stand in the way of an upgrade: requested APIs, each after the release that removes it; webhook
-   * configurations that fail closed; PodDisruptionBudgets that allow no eviction. null while that is not known.
+   * Some of what could stand in the way of an upgrade: requested APIs, each after the release that removes it; alpha features that
+   * are on; webhook configurations that fail closed; PodDisruptionBudgets that allow no eviction. null while that is not known.
    */
   obstacles: z
     .object({
       apis: z.array(z.tuple([name, reason])).max(5),
+      alpha: z.array(reason).max(5).optional(),
       webhooks: z.array(reason).max(5),
       budgets: z.array(podName).max(5),
     })

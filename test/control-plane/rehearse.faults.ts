@@ -18,16 +18,36 @@ const example = (name: string) =>
     `$&    googleProviderVersion: ${GOOGLE_PROVIDER_VERSION}\n`,
   );
 const apart = example("external-etcd");
-const demo = { name: "demo", before: example("demo/one-replica"), after: example("demo/three-replicas") };
+const demo = {
+  name: "demo",
+  change: "grows",
+  before: example("demo/one-replica"),
+  after: example("demo/three-replicas"),
+};
 /** The example without its second replica, and as it is. */
-const withNodes = { name: "apart", before: apart.replace(/ {6}- zone: \S+\n(?= {2}endpoint)/, ""), after: apart };
+const withNodes = {
+  name: "apart",
+  change: "grows",
+  before: apart.replace(/ {6}- zone: \S+\n(?= {2}endpoint)/, ""),
+  after: apart,
+};
+const newer = demo.after.replace("kubernetesVersion: 1.36.3", "kubernetesVersion: 1.37.3\n  emulatedVersion: 1.36.3");
 
 (canMakeNamespaces ? test : test.skip).each([
   { ...demo, fault: "kill-leader", during: 4, said: "is killed" },
   { ...demo, fault: "partition", during: 4, said: "is cut off from the network" },
   { ...withNodes, fault: "kill-leader", during: 1, said: "is killed" },
+  {
+    name: "demo",
+    change: "is upgraded",
+    before: demo.after,
+    after: newer,
+    fault: "kill-leader",
+    during: 2,
+    said: "is killed",
+  },
 ])(
-  "D11: $name grows, with $fault: reported step by step, and nothing acknowledged is lost",
+  "D11: $name $change, with $fault: reported step by step, and nothing acknowledged is lost",
   async ({ name, before, after, fault, during, said }) => {
     const provider = await ensureGoogleProvider({ log: (line) => process.stderr.write(`${line}\n`) });
     writeFileSync(join(directory, "before.yaml"), before);

@@ -32,6 +32,7 @@ const rules: readonly ((upgrade: Upgrade) => readonly Diagnostic[])[] = [
   pastRollback,
   withoutBackup,
   withoutRoom,
+  emulatedAlpha,
   removedApis,
   closedWebhooks,
   blockingBudgets,
@@ -105,6 +106,15 @@ function withoutRoom({ reports, goesForward }: Upgrade): Diagnostic[] {
       ).refused,
     ];
   });
+}
+
+/** An emulating API server starts with alpha features, but does not emulate them: what they store may not survive a rollback. */
+function emulatedAlpha({ to, reports, goesForward }: Upgrade): Diagnostic[] {
+  const features = sorted(reports.flatMap(({ obstacles }) => obstacles?.alpha ?? []));
+  if (!goesForward || to.replicas[0]?.emulatedVersion === undefined || features.length === 0) return [];
+  const message = `Alpha features cannot be emulated, so there would be no safe way back: ${features.join(", ")}`;
+  const remedy = "Turn them off in a change of its own, or upgrade without emulatedVersion";
+  return [refusal("Q185", message, remedy, ["spec", "emulatedVersion"]).refused];
 }
 
 function removedApis({ to, reports, goesForward }: Upgrade): Diagnostic[] {

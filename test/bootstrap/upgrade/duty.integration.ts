@@ -71,3 +71,10 @@ test("of the deprecated APIs in an API server's metrics, those with a release th
     ],
   ]);
 });
+
+test("of the features in an API server's metrics, the alpha ones that are on are named", async () => {
+  const line = (name: string, stage: string, on: number) =>
+    `kubernetes_feature_enabled{name="${name}",stage="${stage}"} ${on}\n`;
+  const metrics = [line("On", "ALPHA", 1), line("Off", "ALPHA", 0), line("Beta", "BETA", 1)];
+  expect(await ask("from quorate.upgrade.obstacles import alpha_features as answer", [[metrics]])).toEqual([["On"]]);
+});

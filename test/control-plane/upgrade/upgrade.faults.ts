@@ -6,6 +6,7 @@ import {
   type Releases,
 } from "../../../scripts/kubernetes/releases.ts";
 import { debianImage } from "../../../scripts/machine-image/container-images.ts";
+import { seenBetween } from "../../../src/rehearse/history.ts";
 import type { Wanted } from "../../kit/cluster/cluster-text.ts";
 import { backupBucket } from "../../kit/local-cloud/backups.ts";
 import { canMakeNamespaces } from "../../kit/local-cloud/namespace-cloud.ts";
@@ -44,17 +45,22 @@ const [old, emulating, next, nextEtcd] = ["1.36.3", "1.37.3/1.36.3", "1.37.3", "
     expect(await informers?.stop()).toMatchObject({ stale: [], ...(!hadOutage && { lost: [] }) });
   }
 
+  /** Applies a version whose kubeadm is that of a working one, and whose images have no programs. */
+  async function neverStarts(upgrades: Upgrades, working: string, broken: string): Promise<void> {
+    await upgrades.on("life-b", `cd /usr/local/lib/quorate/kubernetes; cp --no-dereference ${working} ${broken}`);
+    const { code, stdout, stderr } = await lab.start("apply", await upgrades.write(broken), "--gate-timeout", "60")
+      .ended;
+    expect([code, (stdout + stderr).replace(/\s+/g, " ")]).toEqual([
+      1,
+      expect.stringContaining(`kube-apiserver ${broken} is not ready`),
+    ]);
+  }
+
   test(
     "one replica: a binary that never starts, the way back, the commit and etcd",
     async () => {
       const upgrades = await create("namespaces", { zones: "b", acceptOutage: true });
-      // Its kubeadm works, and its images have no programs.
-      await upgrades.on("life-b", "cd /usr/local/lib/quorate/kubernetes; cp --no-dereference 1.37.3 1.37.4");
-      const broken = await lab.start("apply", await upgrades.write("1.37.4"), "--gate-timeout", "45").ended;
-      expect([broken.code, broken.stdout + broken.stderr]).toEqual([
-        1,
-        expect.stringMatching(/kube-apiserver\s+1\.37\.4\s+is\s+not\s+ready/),
-      ]);
+      await neverStarts(upgrades, "1.37.3", "1.37.4");
       for (const version of [old, emulating, old, emulating, next, nextEtcd]) await upgrades.to(version);
       expect(await upgrades.etcdOn("life-b")).toBe("3.7.5");
       await expectNothingLost(true);
@@ -79,10 +85,19 @@ const [old, emulating, next, nextEtcd] = ["1.36.3", "1.37.3/1.36.3", "1.37.3", "
   );
 
   (hasPatchReleases ? test : test.skip)(
-    "three replicas: a patch release, during which one is replaced",
+    "three replicas: a binary that never starts, the way back, and a patch release during which one is replaced",
     async () => {
       const upgrades = await create("namespaces", { zones: "bcd" }, "1.34.0", await ensurePatchReleases(options));
-      const told = lab.bench.barrier.hold("after", ({ path }) => path.includes("life-b/setMetadata"));
+      const from = Date.now();
+      await neverStarts(upgrades, "1.34.3", "1.34.4");
+      expect(seenBetween(lab.clients.history, from, Date.now()).failed).toEqual([]);
+      expect(await upgrades.to("1.34.0")).toEqual([]);
+      // The first change of metadata belongs to the drain.
+      let changes = 0;
+      const told = lab.bench.barrier.hold(
+        "after",
+        ({ path }) => path.includes("life-b/setMetadata") && ++changes === 2,
+      );
       const killed = lab.start("apply", await upgrades.write("1.34.3"));
       await killed.until("life-b is told", () => told.call);
       await killed.kill();

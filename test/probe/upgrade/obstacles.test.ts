@@ -77,6 +77,12 @@ test.each([
   expect(findings("1.37.3", reported)).toContainEqual(expect.stringMatching(text));
 });
 
+test("an alpha feature refuses only an emulation", () => {
+  const reported = { obstacles: { apis: [], webhooks: [], budgets: [], alpha: ["Things"] } };
+  expect(findings("1.37.3/1.36.3", reported)).toEqual([expect.stringMatching(/^Q185 Alpha .*: Things$/)]);
+  expect(findings("1.37.3", reported)).toEqual([]);
+});
+
 test("neither stops a rollback", () => {
   expect(findings("1.36.1", { ...noBackup, bootDiskFreeMiB: 500 })).toEqual([]);
 });

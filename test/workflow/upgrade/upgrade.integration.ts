@@ -66,10 +66,17 @@ test(
 );
 
 test(
-  "R11: killed after every change of metadata, the upgrade continues to its end",
+  "R11: killed in every step, the upgrade continues to its end",
   async () => {
-    const killed = await killAfterEach(bench, apply(), /setMetadata/);
-    expect(killed.slice(0, 6)).toEqual([..."bcdbcd"].map((zone) => `life-${zone}/setMetadata`));
+    const killed = await killAfterEach(
+      bench,
+      apply(),
+      /setMetadata|(POST|DELETE) \S+\/instanceGroupManagers(?!.*list)/,
+      30,
+    );
+    // Each replica is drained, restarted and added again. Then come the kubelets.
+    expect(killed.slice(0, 12)).toEqual([..."bbbcccdddbcd"].map((zone) => `life-${zone}/setMetadata`));
+    expect(killed.filter((call) => !call.endsWith("setMetadata")).length).toBeGreaterThanOrEqual(2);
     expect(running()).toEqual(Array(3).fill({ controlPlane: "1.37.3", kubelet: "1.37.3", etcd: "3.6.16" }));
     expect(judgeJournal(bench.journal(), { cluster: "life", created }).violations).toEqual([]);
     expect(await bench.quorate(["plan", "cluster.yaml", "--verify"])).toMatchObject({ code: 0 });

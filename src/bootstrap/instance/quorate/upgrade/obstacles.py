@@ -29,7 +29,9 @@ def obstacle_duties(ready: bool) -> list[Duty]:
 def _find() -> dict[str, Any]:
     api = tls.api_client(ADMIN)
     with api.open("GET", "/metrics", None, 30) as metrics:
-        requested = removed_apis(line.decode() for line in metrics)
+        lines = [
+            line.decode() for line in metrics if line.startswith((b"apiserver_requested_", b"kubernetes_feature_"))
+        ]
     webhooks = {
         each["metadata"]["name"]
         for kind in ("validating", "mutating")
@@ -41,7 +43,13 @@ def _find() -> dict[str, Any]:
         for each in listing.objects(api, "/apis/policy/v1/poddisruptionbudgets")
         if each["status"]["expectedPods"] > 0 and each["status"]["disruptionsAllowed"] == 0
     }
-    return {"apis": requested[:_MOST], "webhooks": sorted(webhooks)[:_MOST], "budgets": sorted(budgets)[:_MOST]}
+    found = {"apis": removed_apis(lines), "alpha": alpha_features(lines), "webhooks": webhooks, "budgets": budgets}
+    return {kind: sorted(names)[:_MOST] for kind, names in found.items()}
+
+
+def alpha_features(metrics: Iterable[str]) -> list[str]:
+    """Returns the alpha feature gates that are on."""
+    return re.findall(r'kubernetes_feature_enabled\{name="(\w+)",stage="ALPHA"\} 1', "".join(metrics))
 
 
 def removed_apis(metrics: Iterable[str]) -> list[tuple[str, str]]:
