@@ -4,7 +4,8 @@ import { NEXT_KUBERNETES_VERSION } from "../../scripts/kubernetes/programs.ts";
 import { ensureNextReleases } from "../../scripts/kubernetes/releases.ts";
 import { ControlPlaneLab } from "../control-plane/control-plane-lab.ts";
 import { reportedBackup } from "../control-plane/restore/first-backup.ts";
-import { fields, untilReady } from "../control-plane/workloads/reach.ts";
+import { untilKubeletsRun } from "../control-plane/upgrade/upgrades.ts";
+import { untilReady } from "../control-plane/workloads/reach.ts";
 import { readmeCluster } from "../control-plane/workloads/readme-cluster.ts";
 import { backupBucket } from "../kit/local-cloud/backups.ts";
 import { exclusions } from "./exclusions.ts";
@@ -20,8 +21,7 @@ const changes: Record<string, (lab: ControlPlaneLab) => Promise<void>> = {
   async upgrade(lab) {
     file.setIn(["spec", "kubernetesVersion"], NEXT_KUBERNETES_VERSION);
     await apply(lab);
-    const kubelets = await fields(lab, "status.nodeInfo.kubeletVersion", "nodes");
-    expect(new Set(kubelets)).toEqual(new Set([`v${NEXT_KUBERNETES_VERSION}`]));
+    await untilKubeletsRun(lab, NEXT_KUBERNETES_VERSION);
   },
   async restore(lab) {
     file.setIn(["spec", "etcd", "backup", "bucket"], backupBucket);

@@ -4,8 +4,17 @@ import { versions } from "../../change/upgrade/versions-fixture.ts";
 import { replicaNames, type Wanted } from "../../kit/cluster/cluster-text.ts";
 import type { ControlPlaneLab } from "../control-plane-lab.ts";
 import { inside } from "../inside.ts";
+import { fields } from "../workloads/reach.ts";
 
 const log = (line: string) => void process.stderr.write(`${new Date().toISOString().slice(11, 19)} ${line}\n`);
+
+/** Waits until every Node has this version. Those of a replaced pool stay for about a minute after their instances. */
+export function untilKubeletsRun(lab: ControlPlaneLab, version: string): Promise<void> {
+  return lab.until(`all kubelets run ${version}`, async () => {
+    const found = await fields(lab, "status.nodeInfo.kubeletVersion", "nodes");
+    return [...new Set(found)].join() === `v${version}`;
+  });
+}
 
 /** Takes a real cluster through versions, and asks its processes what they run. */
 export class Upgrades {
@@ -39,12 +48,7 @@ export class Upgrades {
       const served = await this.on(name, "kubectl --kubeconfig /etc/kubernetes/admin.conf get --raw /version");
       expect(JSON.parse(served)).toMatchObject({ emulationMinor: emulated });
     }
-    const kubelets = await this.#lab.clients.kubectl(
-      "get",
-      "nodes",
-      "--output=jsonpath={.items[*].status.nodeInfo.kubeletVersion}",
-    );
-    expect(new Set(kubelets.split(" "))).toEqual(new Set([`v${emulatedVersion}`]));
+    await untilKubeletsRun(this.#lab, `${emulatedVersion}`);
     return failed;
   }
 
