@@ -1,13 +1,12 @@
 """etcd's snapshot files: a bbolt database, followed by its SHA-256."""
 
-import base64
 import hashlib
-import json
 import mmap
 import os
 import struct
 import time
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
+from typing import BinaryIO
 
 from quorate.etcd.client import Etcd
 
@@ -16,41 +15,58 @@ _BOLT_MAGIC = 0xED0CDAED
 # The size of a page's header, and of each element after it.
 _HEADER = 16
 _BRANCH = 1
-# etcd sends a snapshot as fast as it is read, which delays writes. So it is read slowly, but within two minutes.
+# A backup at full speed delays etcd's writes. So it goes slowly, but is read within two minutes and uploaded within one.
 _BYTES_PER_SECOND = 5_000_000
 _LONGEST_SECONDS = 120
+_BLOCK = 1 << 18
 
 
-def save(etcd: Etcd, path: str) -> None:
-    """Streams a member's snapshot into a file that only root can read. OSError, ValueError."""
-    rate, start = max(_BYTES_PER_SECOND, etcd.status().data_bytes / _LONGEST_SECONDS), time.monotonic()
-    with open(path, "wb", opener=lambda name, flags: os.open(name, flags, 0o600)) as file, etcd.snapshot() as lines:
-        for line in lines:
-            message = json.loads(line)
-            if "result" not in message:
-                raise OSError(f"etcd ended the snapshot: {message}")
-            file.write(base64.b64decode(message["result"].get("blob", "")))
-            time.sleep(max(0, start + file.tell() / rate - time.monotonic()))
+def save(etcd: Etcd, path: str) -> tuple[str, bytes]:
+    """Streams a member's snapshot into a file that only root can read. Returns its SHA-256 and MD5. OSError, ValueError."""
+    md5 = hashlib.md5(usedforsecurity=False)
+
+    def written(file: BinaryIO) -> Iterator[bytes]:
+        for count, chunk in enumerate(paced(etcd.snapshot(), etcd.status().data_bytes)):
+            file.write(chunk)
+            md5.update(chunk)
+            # Starts to write the file out. The kernel would wait, and then keep the disk busy for seconds.
+            if count % 32 == 0:
+                os.posix_fadvise(file.fileno(), 0, 0, os.POSIX_FADV_DONTNEED)
+            yield chunk
+
+    with open(path, "wb", opener=lambda name, flags: os.open(name, flags, 0o600)) as file:
+        return _checked(written(file)), md5.digest()
 
 
-def blocks(path: str, count: int) -> Iterator[bytes]:
-    """Yields the first `count` bytes of a file, a MiB at a time."""
+def paced(chunks: Iterable[bytes], size: int, speed: int = 1) -> Iterator[bytes]:
+    """Yields the chunks of a snapshot of about this size, at `speed` times the rate at which it is read."""
+    rate, due = speed * max(_BYTES_PER_SECOND, size / _LONGEST_SECONDS), time.monotonic()
+    for chunk in chunks:
+        yield chunk
+        # Lost time is not made up for: that would be a burst when the machine is busy already.
+        due = max(due + len(chunk) / rate, time.monotonic() - 0.01)
+        time.sleep(max(0, due - time.monotonic()))
+
+
+def blocks(path: str) -> Iterator[bytes]:
+    """Yields a file's content."""
     with open(path, "rb") as file:
-        while count > 0 and (block := file.read(min(count, 1 << 20))):
-            count -= len(block)
+        while block := file.read(_BLOCK):
             yield block
 
 
 def check(path: str) -> str:
     """Returns the SHA-256 of the whole file. ValueError if the database does not match the hash at its end."""
-    size = max(0, os.path.getsize(path) - _HASH_BYTES)
-    digest = hashlib.sha256()
-    for block in blocks(path, size):
-        digest.update(block)
-    with open(path, "rb") as file:
-        file.seek(size)
-        trailer = file.read()
-    if size == 0 or trailer != digest.digest():
+    return _checked(blocks(path))
+
+
+def _checked(chunks: Iterable[bytes]) -> str:
+    digest, trailer, size = hashlib.sha256(), b"", 0
+    for chunk in chunks:
+        data, size = trailer + chunk, size + len(chunk)
+        digest.update(data[:-_HASH_BYTES])
+        trailer = data[-_HASH_BYTES:]
+    if size <= _HASH_BYTES or trailer != digest.digest():
         raise ValueError("the snapshot is truncated or damaged")
     digest.update(trailer)
     return digest.hexdigest()

@@ -1,7 +1,6 @@
 """Objects in Cloud Storage, with the rights of the instance's service account."""
 
 import base64
-import hashlib
 import itertools
 import json
 import os
@@ -10,21 +9,18 @@ import urllib.parse
 import urllib.request
 
 from quorate import metadata
-from quorate.backup.snapshot import blocks
+from quorate.backup.snapshot import blocks, paced
 
 URL = os.environ.get("QUORATE_STORAGE_URL", "https://storage.googleapis.com").rstrip("/")
 # Seconds without progress.
 TIMEOUT = 60
 
 
-def upload(bucket: str, name: str, path: str, properties: dict[str, str]) -> None:
+def upload(bucket: str, name: str, path: str, md5: bytes, properties: dict[str, str]) -> None:
     """Streams a file into a new object with custom metadata. The object appears whole or not at all. OSError."""
     size = os.path.getsize(path)
     # Cloud Storage refuses content that does not match this hash.
-    md5 = hashlib.md5(usedforsecurity=False)
-    for block in blocks(path, size):
-        md5.update(block)
-    resource = json.dumps({"name": name, "md5Hash": base64.b64encode(md5.digest()).decode(), "metadata": properties})
+    resource = json.dumps({"name": name, "md5Hash": base64.b64encode(md5).decode(), "metadata": properties})
     boundary = os.urandom(16).hex()
     part = f"--{boundary}\r\nContent-Type: application/"
     head = f"{part}json\r\n\r\n{resource}\r\n{part}octet-stream\r\n\r\n".encode()
@@ -35,7 +31,7 @@ def upload(bucket: str, name: str, path: str, properties: dict[str, str]) -> Non
         "Content-Length": str(len(head) + size + len(tail)),
     }
     query = urllib.parse.urlencode({"uploadType": "multipart", "name": name, "ifGenerationMatch": 0})
-    body = itertools.chain([head], blocks(path, size), [tail])
+    body = itertools.chain([head], paced(blocks(path), size, 2), [tail])
     request = urllib.request.Request(f"{URL}/upload/storage/v1/b/{bucket}/o?{query}", body, headers)
     try:
         urllib.request.urlopen(request, timeout=TIMEOUT).close()

@@ -32,8 +32,8 @@ def take(host: str, path: str, bucket: str, tier: str, properties: dict[str, str
         raise OSError("the boot disk has no room for a snapshot")
     try:
         # Into a file first: a slow upload must not keep etcd's read transaction open.
-        snapshot.save(etcd, path)
-        sha256, revision = snapshot.check(path), snapshot.revision_of(path)
+        sha256, md5 = snapshot.save(etcd, path)
+        revision = snapshot.revision_of(path)
         ca = ssl.PEM_cert_to_DER_cert(read_existing(f"{CERTIFICATES}/ca.crt"))
         properties = properties | {
             "format": "1",
@@ -45,9 +45,8 @@ def take(host: str, path: str, bucket: str, tier: str, properties: dict[str, str
             "keyGeneration": "1",
             "caSha256": hashlib.sha256(ca).hexdigest(),
         }
-        storage.upload(
-            bucket, f"{tier}/{properties['project']}/{properties['cluster']}/{backup_id}.db", path, properties
-        )
+        name = f"{tier}/{properties['project']}/{properties['cluster']}/{backup_id}.db"
+        storage.upload(bucket, name, path, md5, properties)
     finally:
         _remove(path)
     return {"bucket": bucket, "id": backup_id, "takenAt": taken_at, "revision": revision}

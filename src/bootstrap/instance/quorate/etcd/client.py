@@ -2,15 +2,20 @@
 
 import base64
 import os
+import ssl
 import urllib.parse
+from collections.abc import Iterator
 from dataclasses import dataclass
 from typing import Any
 
+from quorate.etcd import grpc
 from quorate.tls import PKI, Client
 
 PORT = 2379
 PEER_PORT = 2380
 CERTIFICATES = os.environ.get("QUORATE_ETCD_CERTIFICATES", f"{PKI}/etcd")
+# The field of a SnapshotResponse that has the data.
+_BLOB = 3
 
 
 @dataclass(frozen=True)
@@ -47,6 +52,7 @@ class Etcd:
     """One member's view of its cluster. Every call may raise OSError, and ValueError for an odd answer."""
 
     def __init__(self, url: str, certificate: str = f"{CERTIFICATES}/healthcheck-client"):
+        self._url, self._certificate = url, certificate
         self._client = Client(url, f"{CERTIFICATES}/ca.crt", f"{certificate}.crt", f"{certificate}.key")
 
     def members(self, linearizable: bool = True, timeout: float = 5):
@@ -69,9 +75,13 @@ class Etcd:
             revision=int(answer["header"].get("revision", "0")),
         )
 
-    def snapshot(self):
-        """Opens the stream of a snapshot: a line of JSON for each chunk."""
-        return self._client.open("POST", "/v3/maintenance/snapshot", {}, 60)
+    def snapshot(self) -> Iterator[bytes]:
+        """Yields a snapshot in chunks. A failure may only end them early, so check the hash at its end."""
+        context = ssl.create_default_context(cafile=f"{CERTIFICATES}/ca.crt")
+        context.load_cert_chain(f"{self._certificate}.crt", f"{self._certificate}.key")
+        url = urllib.parse.urlparse(self._url)
+        for message in grpc.stream(url.hostname or "", url.port or PORT, context, "/etcdserverpb.Maintenance/Snapshot"):
+            yield grpc.field(message, _BLOB)
 
     def alarms(self):
         """(member ID, alarm) of each alarm that is raised."""
