@@ -4,9 +4,9 @@ import { tar } from "./tar.ts";
 /** The digits of Python's `b85decode`, with `,` for `+` and `.` for `{`: cdktf and Terraform would look for tokens and templates there. */
 const digits = "0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz!#$%&()*,-;<=>?@^_`.|}~";
 
-/** Returns files as a .tar.bz2 in base85, in lines of 120 letters. */
+/** Returns files as a .tar.bz2 in base85, in lines of 2,000 letters. */
 export function pack(files: readonly (readonly [name: string, text: string])[]): string {
-  return base85(bzip2(tar(files))).replace(/.{120}(?=.)/g, "$&\n");
+  return base85(bzip2(tar(files))).replace(/.{2000}(?=.)/g, "$&\n");
 }
 
 function base85(data: Buffer): string {

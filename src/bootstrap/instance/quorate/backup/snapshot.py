@@ -15,14 +15,14 @@ _BOLT_MAGIC = 0xED0CDAED
 # The size of a page's header, and of each element after it.
 _HEADER = 16
 _BRANCH = 1
-# A backup at full speed delays etcd's writes. So it goes slowly, but is read within two minutes and uploaded within one.
+# A backup at full speed delays etcd's writes. So it goes slowly, but is read in two minutes and uploaded in one.
 _BYTES_PER_SECOND = 5_000_000
 _LONGEST_SECONDS = 120
 _BLOCK = 1 << 18
 
 
 def save(etcd: Etcd, path: str) -> tuple[str, bytes]:
-    """Streams a member's snapshot into a file that only root can read. Returns its SHA-256 and MD5. OSError, ValueError."""
+    """Streams a snapshot into a file that only root can read. Returns its SHA-256 and MD5. OSError, ValueError."""
     md5 = hashlib.md5(usedforsecurity=False)
 
     def written(file: BinaryIO) -> Iterator[bytes]:
@@ -61,12 +61,12 @@ def check(path: str) -> str:
 
 
 def _checked(chunks: Iterable[bytes]) -> str:
-    digest, trailer, size = hashlib.sha256(), b"", 0
+    digest, trailer = hashlib.sha256(), b""
     for chunk in chunks:
-        data, size = trailer + chunk, size + len(chunk)
+        data = trailer + chunk
         digest.update(data[:-_HASH_BYTES])
         trailer = data[-_HASH_BYTES:]
-    if size <= _HASH_BYTES or trailer != digest.digest():
+    if trailer != digest.digest():
         raise ValueError("the snapshot is truncated or damaged")
     digest.update(trailer)
     return digest.hexdigest()
