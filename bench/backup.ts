@@ -16,7 +16,7 @@ import { table } from "./table.ts";
 
 const names = ["bench-b", "bench-c", "bench-d"];
 const rounds = Number(process.env["QUORATE_BENCH_ROUNDS"] ?? 5);
-const [writers, pauseMs, idleMs] = [4, 20, 10_000];
+const [writers, pauseMs, idleMs] = [4, 20, 20_000];
 
 /** The metadata server, and a bucket that discards uploads. It has its own process, so that it delays no writer. */
 const google = `const answer = JSON.stringify({ access_token: "local" });
@@ -100,7 +100,6 @@ async function measure(programs: string, megabytes: number, googleUrl: string): 
       if (attempt === 600 || apiServer.exitCode !== null) throw new Error("the API server does not start");
       await pause(1000);
     }
-    await pause(idleMs);
     const writes: { at: number; ms: number }[] = [];
     const writing = Array.from({ length: writers }, async () => {
       for (; running; await pause(pauseMs)) {
@@ -109,16 +108,19 @@ async function measure(programs: string, megabytes: number, googleUrl: string): 
         writes.push({ at, ms: performance.now() - start });
       }
     });
+    // Until the API server is warm, and the disk has taken the filler.
+    await pause(idleMs);
     const env = {
       QUORATE_METADATA_URL: googleUrl,
       QUORATE_STORAGE_URL: googleUrl,
       QUORATE_SNAPSHOT_FILE: join(folder, "backup.db"),
     };
     const [idle, backups]: [Omit<Taken, "bytes">[], Taken[]] = [[], []];
-    for (let round = 0; round < rounds; round++) {
+    for (let round = 0; round <= rounds; round++) {
       const start = Date.now();
       await pause(idleMs);
       idle.push({ start, end: Date.now() });
+      if (round === rounds) break;
       backups.push((await etcd.python(follower, takeBackup, {}, env)) as Taken);
       await etcd.etcdctl(leader, "del", "--prefix", "/quorate/");
     }
