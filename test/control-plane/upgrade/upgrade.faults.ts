@@ -102,6 +102,11 @@ const [old, emulating, next, nextEtcd] = ["1.36.3", "1.37.3/1.36.3", "1.37.3", "
       await killed.until("life-b is told", () => told.call);
       await killed.kill();
       told.cut();
+      // While life-b restarts, the others would be no quorum without life-d, and the replacement is refused.
+      await lab.until(
+        "life-b has restarted",
+        async () => Object((await lab.report("life-b"))["versions"]).controlPlane === "1.34.3",
+      );
       expect(await upgrades.to("1.34.3", ["replace", "life-d"])).toEqual([]);
       await expectNothingLost();
     },
