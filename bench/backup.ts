@@ -7,6 +7,7 @@ import { generateKeyPairSync, randomBytes } from "node:crypto";
 import { once } from "node:events";
 import { readFileSync, writeFileSync } from "node:fs";
 import { Agent, request } from "node:https";
+import { availableParallelism } from "node:os";
 import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 import { ensureKubernetes } from "../scripts/kubernetes/programs.ts";
@@ -43,6 +44,9 @@ interface Taken {
   readonly end: number;
   readonly bytes: number;
 }
+
+/** Returns the CPU time, in ms since the boot, that the hypervisor has given to others. Much of it makes latencies meaningless. */
+const stolenMs = (): number => Number(readFileSync("/proc/stat", "utf8").split(/\s+/)[8]) * 10;
 
 function post(agent: Agent, url: string, body: object): Promise<void> {
   const headers = {
@@ -110,6 +114,7 @@ async function measure(programs: string, megabytes: number, googleUrl: string): 
     });
     // Until the API server is warm, and the disk has taken the filler.
     await pause(idleMs);
+    const [began, stolen] = [Date.now(), stolenMs()];
     const env = {
       QUORATE_METADATA_URL: googleUrl,
       QUORATE_STORAGE_URL: googleUrl,
@@ -136,6 +141,7 @@ async function measure(programs: string, megabytes: number, googleUrl: string): 
       ...[p99(idle), p99(backups)].map((ms) => `${ms.toFixed(1)} ms`),
       `${Math.round((p99(backups) / p99(idle) - 1) * 100)} %`,
       `${Math.round(Math.max(...backups.map(({ bytes }) => bytes)) / 1e6)} MB`,
+      `${Math.round(((stolenMs() - stolen) / (Date.now() - began) / availableParallelism()) * 100)} %`,
     ];
   } finally {
     running = false;
@@ -155,7 +161,10 @@ try {
   const rows: (readonly string[])[] = [];
   for (const size of sizes) rows.push(await measure(programs, size, url));
   console.log(
-    table(["Database", "Backup takes", "p99 idle", "p99 during backups", "Increase", "Agent's memory"], rows),
+    table(
+      ["Database", "Backup takes", "p99 idle", "p99 during backups", "Increase", "Agent's memory", "CPU stolen"],
+      rows,
+    ),
   );
 } finally {
   server.kill();
