@@ -20,7 +20,7 @@ try {
   const fill = `for i in $(seq ${megabytes}); do head -c 750000 /dev/urandom | base64 -w0 | ${etcdctl} --endpoints=https://127.0.0.1:2379 put /bench/$i; done`;
   await inside(lab.place, await lab.instance("life-b"), fill);
   await lab.clients.start();
-  const id = await firstBackup(lab, wanted, "life-b");
+  const id = await firstBackup(lab, wanted, "life-b", "life-c", "life-d");
   const [manual, planned] = [await byHand(), await byQuorate(id)];
   const rows = [
     ["by hand, with the snapshot on each disk", manual.toFixed(1), "1.00"],

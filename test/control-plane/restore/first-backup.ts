@@ -8,17 +8,21 @@ const pki = "/etc/kubernetes/pki/etcd";
 export const etcdctl = `$(command -v etcdctl || find /var/lib/containerd -name etcdctl -type f -print -quit) \
   --cacert=${pki}/ca.crt --cert=${pki}/healthcheck-client.crt --key=${pki}/healthcheck-client.key`;
 
-/** Turns backups on, and returns the ID of the first that this member knows of. */
-export async function firstBackup(lab: ControlPlaneLab, wanted: Wanted, member: string): Promise<string> {
+/** Turns backups on, and returns the ID of the first that one of these members knows of. */
+export async function firstBackup(
+  lab: ControlPlaneLab,
+  wanted: Wanted,
+  ...members: readonly string[]
+): Promise<string> {
   await lab.quorate("apply", await lab.bench.write({ ...wanted, backupBucket }));
-  return reportedBackup(lab, member);
+  return reportedBackup(lab, ...members);
 }
 
-/** Waits until this member knows of a backup, and returns its ID. */
-export async function reportedBackup(lab: ControlPlaneLab, member: string): Promise<string> {
+/** Waits until one of these members knows of a backup, and returns its ID. One that is taking its own learns of no other. */
+export async function reportedBackup(lab: ControlPlaneLab, ...members: readonly string[]): Promise<string> {
   let id = "";
   await lab.until("there is a backup", async () => {
-    id = Object((await lab.report(member))["backup"]).id ?? "";
+    for (const member of members) id ||= Object((await lab.report(member))["backup"]).id ?? "";
     return id !== "";
   });
   return id;
