@@ -94,7 +94,7 @@ test("C14: an agent that crashes gives way to the previous one, also after a boo
 
 test.each([
   ["whose modules do not load", () => scriptWith("quorate/tls.py", "import no_such_module"), "do not load"],
-  ["whose archive is damaged", () => changed.replace(/\n\S{120}\n/, "\n"), "exited with status 1"],
+  ["whose archive is damaged", () => changed.replace(/\n\S{100,}\n/, "\n"), "exited with status 1"],
 ])("C14: an agent %s never replaces the running one", async (_, script, reason) => {
   const said = await update(script());
   expect(said).toContain(reason);
