@@ -118,9 +118,9 @@ function writeSymbols(write: Write, symbols: readonly number[], alphabet: number
 
 /** Clusters the groups: fits each table to its groups, then gives each group its cheapest table, a few times over. */
 function fitTables(groups: readonly number[][], alphabet: number): { tables: number[][]; selectors: number[] } {
-  let selectors = groups.map((group) => Math.floor((group.filter((symbol) => symbol > 2).length * tableCount) / 51));
+  let selectors = groups.map((_, index) => Math.floor((index * tableCount) / groups.length));
   let tables: number[][] = [];
-  for (let round = 0; round < 6; round++) {
+  for (let round = 0; round < 20; round++) {
     tables = Array.from({ length: tableCount }, (_, table) => {
       const counts = new Array<number>(alphabet).fill(1);
       for (const group of groups.filter((_, index) => selectors[index] === table)) {

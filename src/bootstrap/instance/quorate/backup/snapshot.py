@@ -15,7 +15,7 @@ _BOLT_MAGIC = 0xED0CDAED
 # The size of a page's header, and of each element after it.
 _HEADER = 16
 _BRANCH = 1
-# A backup at full speed delays etcd's writes. So it goes slowly, at a rate that reads any snapshot in two minutes.
+# A backup at full speed delays etcd's writes. So it goes slowly, but aims to read any snapshot in two minutes.
 _BYTES_PER_SECOND = 5_000_000
 _LONGEST_SECONDS = 120
 _BLOCK = 1 << 18
