@@ -39,14 +39,27 @@ assert backups.report()["backup"]["id"], "no backup was taken"
 kib = sum(resource.getrusage(who).ru_maxrss for who in (resource.RUSAGE_SELF, resource.RUSAGE_CHILDREN))
 json.dump({"start": start * 1000, "end": time.time() * 1000, "bytes": kib * 1024}, sys.stdout)`;
 
-interface Taken {
+interface Span {
   readonly start: number;
   readonly end: number;
+}
+
+interface Taken extends Span {
   readonly bytes: number;
 }
 
-/** Returns the CPU time, in ms since the boot, that the hypervisor has given to others. Much of it makes latencies meaningless. */
-const stolenMs = (): number => Number(readFileSync("/proc/stat", "utf8").split(/\s+/)[8]) * 10;
+/** Returns a list that gains an entry every second: whether the hypervisor gave more than 5 % of the CPU time to others in it. */
+function watchSteal(): readonly (Span & { readonly isDisturbed: boolean })[] {
+  const stolenMs = (): number => Number(readFileSync("/proc/stat", "utf8").split(/\s+/)[8]) * 10;
+  const seconds: (Span & { isDisturbed: boolean })[] = [];
+  let [start, before] = [Date.now(), stolenMs()];
+  setInterval(() => {
+    const [end, stolen] = [Date.now(), stolenMs()];
+    seconds.push({ start, end, isDisturbed: stolen - before > 0.05 * (end - start) * availableParallelism() });
+    [start, before] = [end, stolen];
+  }, 1000).unref();
+  return seconds;
+}
 
 function post(agent: Agent, url: string, body: object): Promise<void> {
   const headers = {
@@ -114,13 +127,13 @@ async function measure(programs: string, megabytes: number, googleUrl: string): 
     });
     // Until the API server is warm, and the disk has taken the filler.
     await pause(idleMs);
-    const [began, stolen] = [Date.now(), stolenMs()];
+    const seconds = watchSteal();
     const env = {
       QUORATE_METADATA_URL: googleUrl,
       QUORATE_STORAGE_URL: googleUrl,
       QUORATE_SNAPSHOT_FILE: join(folder, "backup.db"),
     };
-    const [idle, backups]: [Omit<Taken, "bytes">[], Taken[]] = [[], []];
+    const [idle, backups]: [Span[], Taken[]] = [[], []];
     for (let round = 0; round <= rounds; round++) {
       const start = Date.now();
       await pause(idleMs);
@@ -131,17 +144,23 @@ async function measure(programs: string, megabytes: number, googleUrl: string): 
     }
     running = false;
     await Promise.all(writing);
-    const p99 = (spans: readonly Omit<Taken, "bytes">[]): number => {
-      const within = writes.filter(({ at }) => spans.some(({ start, end }) => start <= at && at < end));
-      return within.map(({ ms }) => ms).toSorted((a, b) => a - b)[Math.floor(within.length * 0.99)] ?? Number.NaN;
+    const within = (spans: readonly Span[], some = writes): typeof writes =>
+      some.filter(({ at }) => spans.some(({ start, end }) => start <= at && at < end));
+    const undisturbed = within(seconds.filter(({ isDisturbed }) => !isDisturbed));
+    const compared = (some: typeof writes): string => {
+      const [before = 0, during = 0] = [idle, backups].map((spans) => {
+        const sorted = within(spans, some).toSorted((a, b) => a.ms - b.ms);
+        return sorted[Math.floor(sorted.length * 0.99)]?.ms ?? Number.NaN;
+      });
+      return `${before.toFixed(1)} → ${during.toFixed(1)} ms (${Math.round((during / before - 1) * 100)} %)`;
     };
     return [
       `${megabytes} MB`,
       `${(median(backups.map(({ start, end }) => end - start)) / 1000).toFixed(1)} s`,
-      ...[p99(idle), p99(backups)].map((ms) => `${ms.toFixed(1)} ms`),
-      `${Math.round((p99(backups) / p99(idle) - 1) * 100)} %`,
+      compared(writes),
+      compared(undisturbed),
+      `${Math.round((undisturbed.length / writes.length) * 100)} %`,
       `${Math.round(Math.max(...backups.map(({ bytes }) => bytes)) / 1e6)} MB`,
-      `${Math.round(((stolenMs() - stolen) / (Date.now() - began) / availableParallelism()) * 100)} %`,
     ];
   } finally {
     running = false;
@@ -162,7 +181,14 @@ try {
   for (const size of sizes) rows.push(await measure(programs, size, url));
   console.log(
     table(
-      ["Database", "Backup takes", "p99 idle", "p99 during backups", "Increase", "Agent's memory", "CPU stolen"],
+      [
+        "Database",
+        "Backup takes",
+        "p99 idle → during backups",
+        "In undisturbed seconds",
+        "Their share",
+        "Agent's memory",
+      ],
       rows,
     ),
   );

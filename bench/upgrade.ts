@@ -33,6 +33,7 @@ async function measure(name: string, upgrade: (lab: ControlPlaneLab) => Promise<
     await upgrade(lab);
     const to = Date.now();
     const { requests, failed, longestGapMs } = seenBetween(lab.clients.history, from, to);
+    for (const request of failed) console.error(`${name}: ${JSON.stringify(request)}`);
     const seconds = [longestGapMs, to - from, await lab.terraform.spentMs(from, to)].map((ms) =>
       (ms / 1000).toFixed(1),
     );

@@ -40,6 +40,7 @@ export class Upgrades {
     log(
       `${text}: ${Math.round((Date.now() - from) / 1000)} s, ${failed.length} of ${requests} requests failed, longest gap ${longestGapMs} ms`,
     );
+    for (const request of failed.slice(0, 20)) log(JSON.stringify(request));
     const { kubernetesVersion, emulatedVersion = kubernetesVersion } = versions(text);
     const emulated = emulatedVersion?.split(".")[1];
     for (const name of replicaNames("life", this.#wanted.zones)) {
