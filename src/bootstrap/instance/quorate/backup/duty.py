@@ -71,7 +71,7 @@ class Backups:
         if time.monotonic() < self._due_since + _STAND_IN_AFTER * self._rank(etcd):
             return
         try:
-            self._newest = self._take(etcd, wanted["bucket"], tier(last, time.time()))
+            self._newest = self._take(etcd, wanted["bucket"], wanted["everySeconds"], tier(last, time.time()))
         except (OSError, ValueError) as error:
             # Only the characters that readers of reports accept.
             self._error = re.sub(r"[^\w .,:/()=+-]|:(?=:)", "", str(error), flags=re.ASCII)[:200] or "failed"
@@ -90,13 +90,13 @@ class Backups:
         voters = [(each.id == own.leader, each.name, each.id) for each in etcd.members() if not each.learner]
         return [member for _, _, member in sorted(voters)].index(own.id)
 
-    def _take(self, etcd: Etcd, bucket: str, tier: str) -> dict[str, Any]:
+    def _take(self, etcd: Etcd, bucket: str, every: int, tier: str) -> dict[str, Any]:
         settings = self._settings
         properties = {"project": settings.project, "cluster": settings.cluster, "instance": settings.name}
         # The data is of the old version until the kubelets and kubeadm's configuration have followed an upgrade.
         properties["kubernetesVersion"] = settings.kubelet_version or settings.kubernetes_version
         given = json.dumps(
-            {"host": self._host, "path": _FILE, "bucket": bucket, "tier": tier, "properties": properties}
+            dict(host=self._host, path=_FILE, bucket=bucket, every=every, tier=tier, properties=properties)
         )
         command, pipe = ["nice", sys.executable, "-B", "-m", "quorate.backup.take"], subprocess.PIPE
         root = os.path.abspath(f"{os.path.dirname(__file__)}/../..")

@@ -15,18 +15,15 @@ _BOLT_MAGIC = 0xED0CDAED
 # The size of a page's header, and of each element after it.
 _HEADER = 16
 _BRANCH = 1
-# A backup at full speed delays etcd's writes. So it goes slowly, but aims to read any snapshot in two minutes.
-_BYTES_PER_SECOND = 5_000_000
-_LONGEST_SECONDS = 120
 _BLOCK = 1 << 18
 
 
-def save(etcd: Etcd, path: str) -> tuple[str, bytes]:
+def save(etcd: Etcd, path: str, rate: float) -> tuple[str, bytes]:
     """Streams a snapshot into a file that only root can read. Returns its SHA-256 and MD5. OSError, ValueError."""
     md5 = hashlib.md5(usedforsecurity=False)
 
     def written(file: BinaryIO) -> Iterator[bytes]:
-        for count, chunk in enumerate(paced(etcd.snapshot(), etcd.status().data_bytes)):
+        for count, chunk in enumerate(paced(etcd.snapshot(), rate)):
             file.write(chunk)
             md5.update(chunk)
             # Starts to write the file out. The kernel would wait, and then keep the disk busy for seconds.
@@ -38,9 +35,14 @@ def save(etcd: Etcd, path: str) -> tuple[str, bytes]:
         return _checked(written(file)), md5.digest()
 
 
-def paced(chunks: Iterable[bytes], size: int, speed: int = 1) -> Iterator[bytes]:
-    """Yields the chunks of a snapshot of about this size, at `speed` times the rate at which it is read."""
-    rate, due = speed * max(_BYTES_PER_SECOND, size / _LONGEST_SECONDS), time.monotonic()
+def rate_for(size: int, every: int) -> float:
+    """Returns bytes a second. Full speed delays etcd's writes, so a large snapshot gets half of the interval."""
+    return max(5_000_000, size / (min(every, 900) / 2))
+
+
+def paced(chunks: Iterable[bytes], rate: float) -> Iterator[bytes]:
+    """Yields the chunks at this many bytes a second."""
+    due = time.monotonic()
     for chunk in chunks:
         yield chunk
         # Lost time is not made up for: that would be a burst when the machine is busy already.

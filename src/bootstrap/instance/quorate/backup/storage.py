@@ -16,7 +16,7 @@ URL = os.environ.get("QUORATE_STORAGE_URL", "https://storage.googleapis.com").rs
 TIMEOUT = 60
 
 
-def upload(bucket: str, name: str, path: str, md5: bytes, properties: dict[str, str]) -> None:
+def upload(bucket: str, name: str, path: str, md5: bytes, properties: dict[str, str], rate: float) -> None:
     """Streams a file into a new object with custom metadata. The object appears whole or not at all. OSError."""
     size = os.path.getsize(path)
     # Cloud Storage refuses content that does not match this hash.
@@ -31,7 +31,7 @@ def upload(bucket: str, name: str, path: str, md5: bytes, properties: dict[str, 
         "Content-Length": str(len(head) + size + len(tail)),
     }
     query = urllib.parse.urlencode({"uploadType": "multipart", "name": name, "ifGenerationMatch": 0})
-    body = itertools.chain([head], paced(blocks(path), size, 2), [tail])
+    body = itertools.chain([head], paced(blocks(path), rate), [tail])
     request = urllib.request.Request(f"{URL}/upload/storage/v1/b/{bucket}/o?{query}", body, headers)
     try:
         urllib.request.urlopen(request, timeout=TIMEOUT).close()

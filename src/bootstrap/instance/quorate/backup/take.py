@@ -18,7 +18,7 @@ from quorate.program import read_existing
 _SPARE = 0.2
 
 
-def take(host: str, path: str, bucket: str, tier: str, properties: dict[str, str]) -> dict[str, Any]:
+def take(host: str, path: str, bucket: str, every: int, tier: str, properties: dict[str, str]) -> dict[str, Any]:
     """Uploads a snapshot of the member at `host` in the format of src/backup/backup.ts. OSError, ValueError."""
     etcd = member_at(host)
     # A member serves snapshots without a quorum, too. This linearizable read proves that its data is current.
@@ -30,9 +30,10 @@ def take(host: str, path: str, bucket: str, tier: str, properties: dict[str, str
     disk = shutil.disk_usage(os.path.dirname(path))
     if disk.free - member.data_bytes < min(disk.total * _SPARE, 4 << 30):
         raise OSError("the boot disk has no room for a snapshot")
+    rate = snapshot.rate_for(member.data_bytes, every)
     try:
         # Into a file first: a slow upload must not keep etcd's read transaction open.
-        sha256, md5 = snapshot.save(etcd, path)
+        sha256, md5 = snapshot.save(etcd, path, rate)
         revision = snapshot.revision_of(path)
         ca = ssl.PEM_cert_to_DER_cert(read_existing(f"{CERTIFICATES}/ca.crt"))
         properties = properties | {
@@ -46,7 +47,7 @@ def take(host: str, path: str, bucket: str, tier: str, properties: dict[str, str
             "caSha256": hashlib.sha256(ca).hexdigest(),
         }
         name = f"{tier}/{properties['project']}/{properties['cluster']}/{backup_id}.db"
-        storage.upload(bucket, name, path, md5, properties)
+        storage.upload(bucket, name, path, md5, properties, 2 * rate)
     finally:
         _remove(path)
     return {"bucket": bucket, "id": backup_id, "takenAt": taken_at, "revision": revision}
