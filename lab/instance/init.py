@@ -121,6 +121,8 @@ def answer(request: dict[str, Any]):
         transient(request)
     elif verb == "end":
         supervisor.stop(name)
+    elif verb == "kill":
+        supervisor.stop(name, 2)
     elif verb == "describe":
         return describe(name)
     else:

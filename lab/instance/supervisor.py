@@ -73,7 +73,7 @@ class Supervisor:
             self._spawn(service)
             service.wanted = True
 
-    def stop(self, name: str):
+    def stop(self, name: str, seconds: float = STOP_SECONDS):
         """Ends a service, by force after a while. Returns when it has ended."""
         with self._changed:
             service = self.services.get(name)
@@ -84,7 +84,7 @@ class Supervisor:
                 if service.pid is None:
                     return
                 self._signal(service, number)
-                self._changed.wait_for(lambda: service.pid is None, STOP_SECONDS)
+                self._changed.wait_for(lambda: service.pid is None, seconds)
 
     def wait(self, name: str):
         """Waits until a service has ended; answers its exit code."""

@@ -61,6 +61,7 @@ def main():
     threading.Thread(target=server.serve_forever, daemon=True).start()
     for seconds, work in ((PUBLISH_SECONDS, probe), (PUBLISH_SECONDS, publish)):
         threading.Thread(target=forever, args=(seconds, work), daemon=True).start()
+    static.adopt(version)
     forever(SYNC_SECONDS, static.sync)
 
 

@@ -7,6 +7,7 @@ import os
 import socket
 import ssl
 import time
+from pathlib import Path
 from typing import Any
 
 import yaml
@@ -115,6 +116,14 @@ class StaticPods:
                 del self.pods[name]
         for name, pod in wanted.items():
             self.pods.setdefault(name, pod).keep_running()
+
+    def adopt(self, version: str) -> None:
+        """Kills the pods of a kubelet of another minor: a real one computes other UIDs, and gives the orphans 2 s."""
+        minor, file = version.split(".")[1], Path("/run/kubelet-minor")
+        if file.exists() and file.read_text() != minor:
+            for pod in self._read():
+                ask_init(do="kill", name=pod.service)
+        file.write_text(minor)
 
     def _read(self):
         names = sorted(os.listdir(MANIFESTS)) if os.path.isdir(MANIFESTS) else []

@@ -52,8 +52,8 @@ function nextOf(situation: Situation): Proposal | Refusal | undefined {
     withdrawAccess(situation, endpoint.admit?.(situation)) ??
     inSome(situation, changeInstances) ??
     endpoint.dismantle?.(situation) ??
-    tidy(situation) ??
     updateKubelets(situation, "all") ??
+    tidy(situation) ??
     changePools(situation) ??
     finishRestore(situation)
   );

@@ -5,6 +5,7 @@ import { traits } from "../plan/step.ts";
 import { enrolled, type Fleet, fleetsOf, fleetWith } from "../topology/fleet.ts";
 import { hasInternalAddress } from "../topology/settings.ts";
 import type { Topology } from "../topology/topology.ts";
+import { restartsStaticPods } from "../topology/upgrade/versions.ts";
 import { addOnNames, noBalancers } from "../topology/workloads/add-ons.ts";
 import { endpointSteps } from "./endpoint/endpoint-steps.ts";
 import {
@@ -113,7 +114,10 @@ function joining({ before, after, fleet }: Change): string[] {
 /** Who is stopped, while the others go on deciding. An outage that is accepted has nothing to wait for. */
 function stopping({ subject, before, after, health, fleet }: Change): string[] {
   const [was, becomes] = [find(before, fleet, subject), find(after, fleet, subject)];
-  const stops = was?.running === true && becomes !== undefined && (!becomes.running || restarts(was, becomes, fleet));
+  const stops =
+    was?.running === true &&
+    becomes !== undefined &&
+    (!becomes.running || restarts(was, becomes, fleet) || restartsStaticPods(was, becomes));
   return stops && isSpareable({ current: before, health }, fleet, subject) ? [subject] : [];
 }
 
@@ -121,8 +125,8 @@ function stopping({ subject, before, after, health, fleet }: Change): string[] {
 function stoppingEtcd(change: Change): string[] {
   const { before, after, fleet } = change;
   return stopping(change).filter((name) => {
-    const becomes = named(after, fleet, name);
-    return !becomes.running || restartsEtcd(named(before, fleet, name), becomes);
+    const [was, becomes] = [named(before, fleet, name), named(after, fleet, name)];
+    return !becomes.running || restartsEtcd(was, becomes) || restartsStaticPods(was, becomes);
   });
 }
 

@@ -6,9 +6,9 @@ import type { Health } from "../plan/health.ts";
 import type { Step } from "../plan/step.ts";
 import { hasLegacyAgent } from "../topology/agent.ts";
 import type { EndpointState } from "../topology/endpoint/endpoint.ts";
-import { enrolled, type Fleet, serving, voting } from "../topology/fleet.ts";
+import { enrolled, type Fleet, fleetsOf, serving, voting } from "../topology/fleet.ts";
 import type { Instance, Topology } from "../topology/topology.ts";
-import { controlPlaneVersion } from "../topology/upgrade/versions.ts";
+import { controlPlaneVersion, restartsStaticPods } from "../topology/upgrade/versions.ts";
 import { isHealthy } from "./health.ts";
 
 /** Where a plan stands while it is being made: the topology so far, and the one to arrive at. */
@@ -76,6 +76,15 @@ export function restartsEtcd(instance: Instance, wanted: Instance): boolean {
     instance.etcdQuota !== wanted.etcdQuota ||
     instance.machineType !== wanted.machineType ||
     hasLegacyAgent(instance, wanted.startupScript)
+  );
+}
+
+/** True if the instance is due to restart for its kubelet. That comes after all other changes of instances. */
+export function restartsForKubelet(situation: Situation, fleet: Fleet, name: string): boolean {
+  const { current, target } = situation;
+  const isChanging = (each: Fleet) => [arriving, restarting, leaving].some((due) => due(situation, each).length > 0);
+  return (
+    !fleetsOf(current).some(isChanging) && restartsStaticPods(named(current, fleet, name), named(target, fleet, name))
   );
 }
 

@@ -9,6 +9,7 @@ import {
   type Proposal,
   readyChecks,
   restarting,
+  restartsForKubelet,
   type Situation,
   staying,
 } from "../situation.ts";
@@ -28,7 +29,13 @@ export function withoutTraffic<State extends EndpointState>(
   const missing = staying(situation, fleet).filter(
     (name) => !stopping.includes(name) && !reaches(current.endpoint, named(current, fleet, name)),
   );
-  return ableOf(situation, missing);
+  // While others serve, one replica stays drained for its kubelet.
+  const othersServe = fleet.of(current).some((each) => reaches(current.endpoint, each));
+  const held = missing.find((name) => othersServe && restartsForKubelet(situation, fleet, name));
+  return ableOf(
+    situation,
+    missing.filter((name) => name !== held),
+  );
 }
 
 /** What is asked of replicas before they get traffic (R4). */

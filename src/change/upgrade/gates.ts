@@ -3,7 +3,7 @@ import type { Gate } from "../../plan/gate.ts";
 import type { Health } from "../../plan/health.ts";
 import { allInstances, fleetWith } from "../../topology/fleet.ts";
 import type { Instance, Topology } from "../../topology/topology.ts";
-import { controlPlaneVersion, isUpgrade, kubeletVersion } from "../../topology/upgrade/versions.ts";
+import { controlPlaneVersion, isUpgrade, kubeletVersion, restartsStaticPods } from "../../topology/upgrade/versions.ts";
 import { isHealthy } from "../health.ts";
 import { find } from "../situation.ts";
 
@@ -25,7 +25,10 @@ export function versionGates(subject: string, before: Topology, after: Topology,
   const all = allInstances(before);
   const isUp = ({ name }: Instance) => isHealthy(health, name, all);
   // An older kubelet is always safe. A newer one follows all control planes, its own too (R15).
-  if (!restarts) return [...(kubelet > 0 ? before.replicas.filter(isUp).map(runs("before")) : []), runs("after")(is)];
+  if (!restarts) {
+    const first = [...(kubelet > 0 ? before.replicas : []), ...(restartsStaticPods(was, is) ? fleet.of(before) : [])];
+    return [...first.filter(isUp).map(runs("before")), runs("after")(is)];
+  }
   // The subject itself may be stuck, so it only has to finish its last upgrade before it takes another minor.
   const takesMinor = minorOf(is.kubernetesVersion) > minorOf(was.kubernetesVersion);
   const others = fleet.of(before).filter(({ name }) => name !== subject || takesMinor);

@@ -1,19 +1,23 @@
 import { compareVersions } from "../../cluster/releases/releases.ts";
-import { changedAll, instancesOf } from "../../topology/fleet.ts";
-import { kubeletVersion, withVersions } from "../../topology/upgrade/versions.ts";
+import type { Refusal } from "../../plan/refusal.ts";
+import { changedAll, type Fleet, instancesOf } from "../../topology/fleet.ts";
+import type { Instance } from "../../topology/topology.ts";
+import { kubeletVersion, restartsStaticPods, withVersions } from "../../topology/upgrade/versions.ts";
+import { drain, endpointSteps } from "../endpoint/endpoint-steps.ts";
 import { isHealthy } from "../health.ts";
-import { find, type Proposal, type Situation, stays } from "../situation.ts";
+import { find, isSpareable, type Proposal, type Situation, stays } from "../situation.ts";
+import { effect, refusalOfOutage, runsAgain } from "../voters/update-replica.ts";
 
 /**
  * Gives the next instance the wanted kubelet. Replicas go first: the first one also updates kubeadm's configuration, kube-proxy and
  * CoreDNS. Upgrades come after all control planes (R15). Rollbacks come before them, as far as instances are healthy.
  */
-export function updateKubelets(
-  { current, target, health }: Situation,
-  which: "rollbacks" | "all",
-): Proposal | undefined {
-  const all = instancesOf(current).toSorted((a, b) => Number(b.fleet.serves) - Number(a.fleet.serves));
-  for (const { fleet, instance } of all) {
+export function updateKubelets(situation: Situation, which: "rollbacks" | "all"): Proposal | Refusal | undefined {
+  const { current, target, health } = situation;
+  // Replicas that are drained already save a drain.
+  const rank = ({ fleet, instance }: { fleet: Fleet; instance: Instance }): number =>
+    fleet.serves ? Number(which === "rollbacks" || endpointSteps(current).reaches(current.endpoint, instance)) : 2;
+  for (const { fleet, instance } of instancesOf(current).toSorted((a, b) => rank(a) - rank(b))) {
     const wanted = find(target, fleet, instance.name);
     if (wanted === undefined || !stays(instance, wanted) || current.remove.includes(instance.name)) continue;
     const version = kubeletVersion(wanted);
@@ -22,7 +26,7 @@ export function updateKubelets(
       continue;
     const isFirst = fleet.serves && current.replicas.every((replica) => kubeletVersion(replica) !== version);
     const updated = withVersions(instance, fleet.serves ? instance : wanted, version);
-    return {
+    const step: Proposal = {
       kind: "update-kubelet",
       subject: instance.name,
       title: `Update ${isFirst ? "kube-proxy, CoreDNS and " : ""}the kubelet of ${instance.name} to ${version}`,
@@ -30,6 +34,21 @@ export function updateKubelets(
       after: changedAll(current, (each) => (each === instance ? updated : each)),
       endpoint: { interruption: "none", reason: "the API server and etcd keep running" },
     };
+    return restartsStaticPods(instance, updated) ? asRestart(situation, fleet, instance, step) : step;
   }
   return undefined;
+}
+
+/** Returns the step under the rules of any restart (R12), or the drain that comes before it. */
+function asRestart(situation: Situation, fleet: Fleet, instance: Instance, step: Proposal): Proposal | Refusal {
+  const safe = isSpareable(situation, fleet, instance.name);
+  return (
+    (safe ? drain(situation, fleet, instance) : refusalOfOutage(situation, fleet, instance)) ?? {
+      ...step,
+      kind: `update-${fleet.instance}`,
+      title: `${step.title}, which restarts its static pods`,
+      endpoint: effect(situation, fleet, instance, safe, true),
+      gates: runsAgain(situation, fleet, instance.name),
+    }
+  );
 }

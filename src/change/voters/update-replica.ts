@@ -6,7 +6,7 @@ import { agentOf, hasLegacyAgent } from "../../topology/agent.ts";
 import { withOptions } from "../../topology/api-server.ts";
 import { changedAll, enrolled, type Fleet } from "../../topology/fleet.ts";
 import type { Instance } from "../../topology/topology.ts";
-import { isUpgrade } from "../../topology/upgrade/versions.ts";
+import { isUpgrade, restartsStaticPods } from "../../topology/upgrade/versions.ts";
 import { drain, endpointSteps } from "../endpoint/endpoint-steps.ts";
 import {
   healthyMembers,
@@ -59,10 +59,22 @@ export function restartSafely(situation: Situation, fleet: Fleet): Proposal | un
 export function restartWithOutage(situation: Situation, fleet: Fleet): Proposal | Refusal | undefined {
   const [first] = restarting(situation, fleet);
   if (first === undefined) return undefined;
+  const replica =
+    restarting(situation, fleet).find(({ name }) => downBeside(situation, fleet, name).length === 0) ?? first;
+  return refusalOfOutage(situation, fleet, replica, first) ?? restart(situation, fleet, replica);
+}
+
+/** Returns why the cluster may not go down for this instance's restart. `blamed` is named if health is the reason. */
+export function refusalOfOutage(
+  situation: Situation,
+  fleet: Fleet,
+  replica: Instance,
+  blamed = replica,
+): Refusal | undefined {
   const count = enrolled(situation.current, fleet).length;
-  const replica = restarting(situation, fleet).find(({ name }) => downBeside(situation, fleet, name).length === 0);
-  if (count > (fleet.votes ? 2 : 1) || replica === undefined) return refusalToRestart(situation, fleet, first.name);
-  if (situation.acceptOutage) return restart(situation, fleet, replica);
+  if (count > (fleet.votes ? 2 : 1) || downBeside(situation, fleet, replica.name).length > 0)
+    return refusalToRestart(situation, fleet, blamed.name);
+  if (situation.acceptOutage) return undefined;
   const what = fleet.votes ? `a cluster of ${count === 1 ? "one voter" : "two voters"}` : "the only API server";
   return refusal(
     "Q057",
@@ -115,6 +127,7 @@ function changes({ target }: Situation, fleet: Fleet, replica: Instance): string
   if (hasLegacyAgent(replica, wanted.startupScript)) return `Restarting ${name}, whose agent cannot update itself,`;
   if (versionTitle(replica, wanted, fleet) !== undefined) return `Changing the version of ${name}`;
   if (wanted.etcdQuota !== replica.etcdQuota) return `Changing the etcd quota of ${name}`;
+  if (restartsStaticPods(replica, wanted)) return `Upgrading the kubelet of ${name}`;
   return wanted.apiServer === apiServer ? `Updating ${name}'s etcd endpoints` : `Updating ${name}'s API server options`;
 }
 
@@ -228,7 +241,7 @@ function titleFor(
  * another one is started too, that one's gates are the first to ask. Where nobody else is stopped, they ask even so:
  * without a quorum a healthy replica looks like an unhealthy one.
  */
-function runsAgain(situation: Situation, fleet: Fleet, name: string): Gate[] {
+export function runsAgain(situation: Situation, fleet: Fleet, name: string): Gate[] {
   const serves: Gate[] = fleet.serves ? [{ when: "after", check: "api-ready", subject: name }] : [];
   if (!fleet.votes) return serves;
   const { members } = situation.current;
@@ -242,12 +255,19 @@ function runsAgain(situation: Situation, fleet: Fleet, name: string): Gate[] {
   ];
 }
 
-function effect({ current, target }: Situation, fleet: Fleet, replica: Instance, safe: boolean): EndpointEffect {
+/** Returns what clients notice of a restart. `whole`: it includes etcd, whatever else changes. */
+export function effect(
+  { current, target }: Situation,
+  fleet: Fleet,
+  replica: Instance,
+  safe: boolean,
+  whole = false,
+): EndpointEffect {
   if (safe && fleet.serves) return endpointSteps(current).whileDown(current.endpoint, replica);
   if (safe) return { interruption: "none", reason: "the other etcd nodes keep quorum" };
   const { name } = replica;
   const { machineType, etcdVersion, etcdQuota } = named(target, fleet, name);
-  const etcdRuns = etcdVersion === replica.etcdVersion && etcdQuota === replica.etcdQuota;
+  const etcdRuns = !whole && etcdVersion === replica.etcdVersion && etcdQuota === replica.etcdQuota;
   if (fleet.votes && machineType === replica.machineType && etcdRuns)
     return { interruption: "outage", reason: `the API server of ${name} restarts while clients use it` };
   const reason = fleet.votes ? `etcd has no quorum while ${name} restarts` : `the API is down while ${name} restarts`;

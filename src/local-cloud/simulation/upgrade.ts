@@ -1,4 +1,5 @@
 import { isDeepStrictEqual } from "node:util";
+import { minorOf } from "../../cluster/releases/releases.ts";
 import { metadataKey } from "../../topology/names.ts";
 import type { StatusReport } from "../../topology/status-report.ts";
 import { type Versions, versionsOf } from "../../topology/upgrade/versions.ts";
@@ -9,7 +10,7 @@ import type { World } from "./world.ts";
 /** Patch releases from this number on count as never published, so that an upgrade can fail. */
 const unpublished = 90;
 
-/** Lets an instance take up the versions in its metadata: the download takes `ms`, and a new control plane or etcd restarts. */
+/** Lets an instance take up the versions in its metadata: the download takes `ms`, and all but a kubelet's patch release restarts it. */
 export function upgrade(world: World, machine: Machine, ms: number): void {
   const replica = world.replicas.get(machine.id);
   if (replica?.phase !== "running" || replica.agent?.hash === undefined) return;
@@ -21,7 +22,8 @@ export function upgrade(world: World, machine: Machine, ms: number): void {
     return;
   }
   world.replicas.set(machine.id, { ...rest, versions: wanted });
-  if (versions.controlPlane !== wanted.controlPlane || versions.etcd !== wanted.etcd)
+  const takesMinor = minorOf(versions.kubelet) !== minorOf(wanted.kubelet);
+  if (takesMinor || versions.controlPlane !== wanted.controlPlane || versions.etcd !== wanted.etcd)
     world.enter(machine, "restarting");
 }
 

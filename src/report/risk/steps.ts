@@ -31,8 +31,9 @@ export function restarts(steps: readonly DetailedStep[]): readonly Stake[] {
       allInstances(step.before).some(({ name, running }) => running && name === step.subject),
   );
   if (restarting.length === 0) return [];
-  const names = restarting.map(({ subject }) => subject).join(", ");
-  const order = restarting.length === 1 ? "" : ", one after another";
+  const subjects = [...new Set(restarting.map(({ subject }) => subject))];
+  const names = subjects.join(", ");
+  const order = subjects.length === 1 ? "" : ", one after another";
   const isTight = restarting.some(({ etcd }) => etcd.before.tolerates < 2);
   return [{ kind: "restart", text: `Restarts ${names}${order}${isTight ? "; meanwhile, no other may fail" : ""}` }];
 }

@@ -1,4 +1,4 @@
-import { compareVersions } from "../../cluster/releases/releases.ts";
+import { compareVersions, minorOf } from "../../cluster/releases/releases.ts";
 import { instancesOf } from "../fleet.ts";
 import type { Instance, Topology } from "../topology.ts";
 
@@ -35,6 +35,11 @@ export function controlPlaneVersion({ kubernetesVersion, emulatedVersion }: Vers
 
 export function kubeletVersion(instance: Versioned): string {
   return instance.kubeletVersion ?? instance.kubernetesVersion;
+}
+
+/** True if the kubelet takes another minor. It then computes other UIDs for static pods, and kills the running ones within 2 s. */
+export function restartsStaticPods(from: Versioned, to: Versioned): boolean {
+  return minorOf(kubeletVersion(from)) !== minorOf(kubeletVersion(to));
 }
 
 /** Returns the version whose APIs a control plane serves and whose formats it stores. */

@@ -31,8 +31,9 @@ describe("C8: the steps", () => {
   test("a minor: control planes, kubelets, add-ons, pools (R15)", () => {
     expect(titles(plan("1.36.3", "1.37.3", whole))).toEqual([
       ...["b", "c", "d"].map((zone) => `Upgrade the control plane of prod-${zone} to 1.37.3`),
-      "Update kube-proxy, CoreDNS and the kubelet of prod-b to 1.37.3",
-      ...["c", "d"].map((zone) => `Update the kubelet of prod-${zone} to 1.37.3`),
+      "Let prod-d transfer etcd's leadership",
+      "Update kube-proxy, CoreDNS and the kubelet of prod-d to 1.37.3, which restarts its static pods",
+      ...["b", "c"].map((zone) => `Update the kubelet of prod-${zone} to 1.37.3, which restarts its static pods`),
       expect.stringMatching(/^Update cloud-controller-manager/),
       expect.stringMatching(/^Create pool web-2 in place of web/),
       expect.stringMatching(/^Drain/),
@@ -96,6 +97,36 @@ describe("C8: the steps", () => {
     const attached = { ...drained, endpoint: at("1.36.3").endpoint };
     expect(keeping(planChange(attached, at("1.36.3")))).toEqual([["update-settings", false]]);
   });
+
+  test("a kubelet of another minor restarts etcd and the API server, under the rules of any restart (R3, R12)", () => {
+    const kubelet = (name: string, more: Partial<Wanted>) =>
+      plan("1.36.3", "1.37.3", more).steps.find(({ title }) => title.includes(`kubelet of ${name}`));
+    const ofMember = ["before quorum-while-down", "after versions-run", "after member-votes", "after etcd-healthy"];
+    expect(gates(kubelet("prod-c", {}))).toEqual(
+      expect.arrayContaining(
+        [...ofMember, "before drained", "before not-leader", "after api-ready"].map((each) => `${each} prod-c`),
+      ),
+    );
+    expect(gates(kubelet("prod-etcd-c", { nodes: "bcd" }))).toEqual(
+      expect.arrayContaining([...ofMember.map((each) => `${each} prod-etcd-c`), "before versions-run prod-etcd-b"]),
+    );
+    expect(kubelet("prod-b", { zones: "b", acceptOutage: true })?.endpoint.interruption).toBe("outage");
+    expect(plan("1.36.3", "1.37.3", { nodes: "b" }).diagnostics).toMatchObject([
+      { code: "Q057", message: "Upgrading the kubelet of prod-etcd-b stops a cluster of one voter" },
+    ]);
+  });
+
+  test.each([{}, { internal: true }, { unmanaged: true }, { virtualIp: true }])(
+    "one replica at a time is drained, and the last one stays so for its kubelet: %j",
+    (endpoint) => {
+      const { steps } = plan("1.36.3", "1.37.3", endpoint);
+      const each = ["drain-backend", "update-replica", "attach-backend"];
+      expect(steps.map(({ kind }) => kind)).toEqual([
+        ...[...each, ...each, "drain-backend", "update-replica", "update-settings"],
+        ...["update-replica", "attach-backend", ...each, ...each],
+      ]);
+    },
+  );
 
   test("an etcd node waits until the one before it runs the new version", () => {
     const { steps } = plan("1.36.3", "1.36.3 etcd 3.7.5", { nodes: "bcd" });

@@ -8,15 +8,18 @@ const versionsKey = ({ kubernetesVersion, emulatedVersion, kubeletVersion, etcdV
 
 const serves = ({ replicas }: Topology, name: string) => replicas.some((each) => each.name === name);
 
+const kubeletMinor = (each: Instance | undefined) => minor(each?.kubeletVersion ?? each?.kubernetesVersion ?? "");
+
 /** True if an instance must restart its API server or etcd to get the versions that it has in this topology. */
 function restarts(old: Instance, topology: Topology): boolean {
   const is = allInstances(topology).find(({ name }) => name === old.name);
   const changesApi = old.kubernetesVersion !== is?.kubernetesVersion || old.emulatedVersion !== is.emulatedVersion;
-  return (serves(topology, old.name) && changesApi) || old.etcdVersion !== is?.etcdVersion;
+  const restartsEtcd = old.etcdVersion !== is?.etcdVersion || kubeletMinor(old) !== kubeletMinor(is);
+  return (serves(topology, old.name) && changesApi) || restartsEtcd;
 }
 
 /**
- * An oracle for R12 and R15 that uses none of the planner's code. An instance that gets other versions may run the old or the new
+ * An oracle for R3, R12 and R15 that uses none of the planner's code. An instance that gets other versions may run the old or the new
  * ones, or be restarting, until a gate has seen the new ones.
  */
 export class SkewModel {
@@ -53,8 +56,12 @@ export class SkewModel {
       if (restarts(was, after) && restarting.length > 0)
         broken.push(`R12: ${restarting.map(([name]) => name)} may still be restarting`);
       const moves = !was.keepsLeadership && gates.some(({ check }) => check === "not-leader");
-      if (was.etcdVersion !== is.etcdVersion && before.replicas.length > 2 && serves(before, is.name) && !moves)
+      const restartsEtcd = was.etcdVersion !== is.etcdVersion || kubeletMinor(was) !== kubeletMinor(is);
+      const hasStandIn = before.replicas.length > 1 && serves(before, is.name);
+      if (restartsEtcd && hasStandIn && before.members.length > 2 && before.members.includes(is.name) && !moves)
         broken.push(`R12: ${is.name} may still lead`);
+      if (restarts(was, after) && hasStandIn && !gates.some(({ check }) => check === "drained"))
+        broken.push(`R3: ${is.name} may still get traffic`);
       this.#pending.set(is.name, this.#pending.get(is.name) ?? was);
     }
     broken.push(...this.#skew(after));
