@@ -31,7 +31,11 @@ export function transitionPhrase(from: Topology, to: Topology, steps: readonly D
     ...(steps.some((step) => traits(step).defragments) ? ["defragment etcd"] : []),
   ];
   const others = steps.filter(
-    (step) => traits(step).inHeadline && !onlyWithdrawsAccess(step) && !(replacesPools && step.kind.endsWith("-pool")),
+    (step, index) =>
+      traits(step).inHeadline &&
+      !onlyWithdrawsAccess(step) &&
+      !preparesRestart(step, steps[index + 1]) &&
+      !(replacesPools && step.kind.endsWith("-pool")),
   );
   const titled = replicas.length === 0 && others.length === 0 ? steps : others;
   const titles = [...new Set(titled.map(({ title }) => lowerFirst(title)))];
@@ -42,6 +46,11 @@ export function transitionPhrase(from: Topology, to: Topology, steps: readonly D
 /** Whether a step only ends what new instances needed to join. Nobody has to read that in a headline. */
 function onlyWithdrawsAccess({ before, after }: DetailedStep): boolean {
   return before !== null && after !== null && sameTopology({ ...before, secretAccess: after.secretAccess }, after);
+}
+
+/** True if a step only readies an instance for the restart after it, which the headline names. */
+function preparesRestart({ subject }: DetailedStep, next: DetailedStep | undefined): boolean {
+  return next?.subject === subject && traits(next).restarts === true;
 }
 
 /** Replicas that are removed and created again under their names, whether or not they were there at either end. */
