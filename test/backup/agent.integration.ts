@@ -83,6 +83,16 @@ async function download(): Promise<{ backup: Backup; snapshot: Buffer; file: str
 const revision = async (): Promise<number> =>
   JSON.parse(await etcd.etcdctl(leader, "get", "/", "--write-out=json")).header.revision;
 
+test("C4: a snapshot is read slowly, but so that its upload ends within the interval and the time limit", async () => {
+  const cases = [
+    [1e8, 300],
+    [1.5e9, 300],
+    [1.5e9, 60],
+    [9e9, 3600],
+  ];
+  expect(await ask("from quorate.backup.snapshot import rate_for as answer", cases)).toEqual([5e6, 1e7, 5e7, 2e7]);
+});
+
 test(
   "C4: an etcd that holds no cluster yet is not backed up",
   async () => {
@@ -225,13 +235,3 @@ test(
   },
   testMs,
 );
-
-test("C4: a snapshot is read slowly, but so that its upload ends within the interval and the time limit", async () => {
-  const cases = [
-    [1e8, 300],
-    [1.5e9, 300],
-    [1.5e9, 60],
-    [9e9, 3600],
-  ];
-  expect(await ask("from quorate.backup.snapshot import rate_for as answer", cases)).toEqual([5e6, 1e7, 5e7, 2e7]);
-});
