@@ -6,6 +6,7 @@ import { type Refusal, refusal } from "../../plan/refusal.ts";
 import type { ChangeRequest } from "../../plan/request.ts";
 import { changed, enrolled, type Fleet, instanceNames } from "../../topology/fleet.ts";
 import type { Instance, Topology } from "../../topology/topology.ts";
+import { restartsStaticPods } from "../../topology/upgrade/versions.ts";
 import { endpointSteps } from "../endpoint/endpoint-steps.ts";
 import { isHealthy } from "../health.ts";
 import { find, has, healthyMembers, isOnly, type Proposal, restarting } from "../situation.ts";
@@ -38,7 +39,9 @@ export function replaceReplica(
   if (observed === null || replica === undefined) return { said: [] };
   if (replica.markedForReplacement === true || observed.remove.includes(name)) return { said: [] };
   // A replica whose upgrade has failed is out of the endpoint, too.
-  const hasFailed = isAhead(replica, fleet.of(observed)) && !isHealthy(health, name, [replica]);
+  const peers = fleet.of(observed);
+  const isUpgrading = isAhead(replica, peers) || peers.some((peer) => restartsStaticPods(peer, replica));
+  const hasFailed = isUpgrading && !isHealthy(health, name, [replica]);
   if (isJoining(fleet, observed, desired, replica) && !again && !hasFailed) return { said: [goesOn(name)] };
   if (isOnly(observed, desired, fleet, name)) {
     const leaves = fleet.of(observed).length > 1;

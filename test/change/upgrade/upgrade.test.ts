@@ -226,6 +226,12 @@ describe("in the middle of an upgrade", () => {
     expect(steps.at(-1)?.after?.replicas).toMatchObject(Array(3).fill({ kubernetesVersion: "1.37.3" }));
   });
 
+  test("a replica that its new kubelet keeps down stops the wave, and can be replaced", () => {
+    const stuck = after(13, "1.36.3", "1.37.3");
+    expect(story(stuck, at("1.37.3"), undefined, firstIsDown)).toEqual(["Q053"]);
+    expect(story(stuck, at("1.37.3"), { kind: "replace", replica: "prod-b" }, firstIsDown)).toContain("add-replica b");
+  });
+
   test("a plan that leaves the versions as they are says nothing of them", () => {
     expect(versionChanges(firstUpgraded, firstUpgraded)).toEqual([]);
   });
