@@ -74,8 +74,8 @@ test(
       /setMetadata|(POST|DELETE) \S+\/instanceGroupManagers(?!.*list)/,
       30,
     );
-    // Each replica is drained, restarted and added again. The same follows for the kubelets, from the last one on.
-    expect(killed.slice(0, 17)).toEqual([..."bbbcccdddddbbbccc"].map((zone) => `life-${zone}/setMetadata`));
+    // Each replica is drained, restarted and added again. The last one stays drained, and gets its kubelet first.
+    expect(killed.slice(0, 12)).toEqual([..."bbbcccddddbc"].map((zone) => `life-${zone}/setMetadata`));
     expect(killed.filter((call) => !call.endsWith("setMetadata")).length).toBeGreaterThanOrEqual(2);
     expect(running()).toEqual(Array(3).fill({ controlPlane: "1.37.3", kubelet: "1.37.3", etcd: "3.6.16" }));
     expect(judgeJournal(bench.journal(), { cluster: "life", created }).violations).toEqual([]);
