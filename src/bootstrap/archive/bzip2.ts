@@ -128,9 +128,14 @@ function fitTables(groups: readonly number[][], alphabet: number): { tables: num
       }
       return codeLengths(counts);
     });
+    let previous = 0;
     selectors = groups.map((group) => {
-      const costs = tables.map((lengths) => group.reduce((sum, symbol) => sum + (lengths[symbol] ?? 0), 0));
-      return costs.indexOf(Math.min(...costs));
+      // Selecting another table than the previous one takes about three more bits.
+      const costs = tables.map((lengths, table) =>
+        group.reduce((sum, symbol) => sum + (lengths[symbol] ?? 0), table === previous ? 0 : 3),
+      );
+      previous = costs.indexOf(Math.min(...costs));
+      return previous;
     });
   }
   return { tables, selectors };

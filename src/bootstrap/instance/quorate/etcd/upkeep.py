@@ -39,12 +39,18 @@ class Defragmentation:
         self.report = {"round": int(wanted), "running": False, "error": error}
 
 
-def _defragment(etcd: Etcd) -> None:
+def step_down(etcd: Etcd) -> None:
+    """Transfers the leadership, if this member has it. OSError, ValueError."""
     own = etcd.status()
     if own.leader == own.id:
         heirs = [each.id for each in _statuses(etcd) if each.id != own.id and not each.learner]
         if heirs:
             etcd.move_leader(heirs[0])
+
+
+def _defragment(etcd: Etcd) -> None:
+    own = etcd.status()
+    step_down(etcd)
     if _full(etcd):
         # The API servers cannot compact, because they must write first.
         try:

@@ -2,8 +2,11 @@
 
 import time
 import urllib.request
+from contextlib import suppress
 
 from quorate import tls
+from quorate.etcd.client import member_at
+from quorate.etcd.upkeep import step_down
 from quorate.install import programs
 from quorate.kubeadm.configuration import ADMIN
 from quorate.program import answer, run
@@ -40,6 +43,10 @@ class Kubelet:
                 # Every other phase runs, so a cluster gets each release's migrations: configuration, RBAC, add-ons.
                 kubeadm = programs.stage("kubeadm", self.wanted)
                 answer(kubeadm, "upgrade", "apply", f"v{self.wanted}", "--skip-phases=preflight,control-plane")
+            if not self._is_patch:
+                # The new kubelet kills etcd before that can hand over by itself.
+                with suppress(OSError, ValueError):
+                    step_down(member_at("127.0.0.1"))
             programs.switch_to(self.wanted)
             run("systemctl", "restart", "kubelet")
             self._restarted = True
