@@ -17,5 +17,7 @@ export function versionTitle(was: Instance, is: Instance, fleet: Fleet): string 
   const verb = isUpgrade(was, is) ? "Upgrade" : "Roll back";
   if (was.etcdVersion !== is.etcdVersion) return `${verb} etcd on ${was.name} to ${is.etcdVersion}`;
   if (!fleet.serves || controlPlaneVersion(was) === controlPlaneVersion(is)) return undefined;
+  if (was.kubernetesVersion === is.kubernetesVersion && is.emulatedVersion === undefined)
+    return `End the emulation on ${was.name}`;
   return `${verb} the control plane of ${was.name} to ${controlPlaneVersion(is)}`;
 }

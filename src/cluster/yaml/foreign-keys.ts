@@ -38,6 +38,7 @@ const spellings: readonly Spelling[] = [
   { key: "workers", others: "nodePools pools workerPools nodeGroups instanceGroups machineDeployments machinePools" },
   { key: "controlPlane", others: "master masters" },
   { key: "kubernetesVersion", others: "version k8sVersion kubeVersion minMasterVersion" },
+  { key: "emulatedVersion", others: "emulationVersion emulateVersion compatibilityVersion" },
   { key: "project", others: "projectId" },
   { key: "network", others: "networking clusterNetwork" },
   { key: "subnetwork", others: "subnet" },

@@ -79,6 +79,10 @@ const cluster = z
     endpoint: z.object({ address: z.string(), port: z.int() }).nullable().describe("Where clients reach the API."),
     kubernetesVersions: z.array(z.string()).describe("More than one only in the middle of an upgrade."),
     emulatedVersion: z.string().optional().describe("The minor that control planes emulate, if any does."),
+    unfinishedUpgrade: z
+      .array(z.string())
+      .optional()
+      .describe("Who has which version in the middle of an upgrade, for people."),
     etcdVersions: z.array(z.string()),
     voters: z.array(z.string()).describe("The voting members, as etcd's leader lists them; without one, as announced."),
     replicas: z.array(replica),

@@ -48,6 +48,6 @@ const phrases = {
   "quota-set": (names) => `etcd on ${names} has the new quota`,
   "none-defragmenting": () => "no etcd member is being defragmented",
   "agent-current": (names, one) => `${names} ${one ? "runs" : "run"} the new agent`,
-  "versions-run": (names, one) => `${names} ${one ? "runs the versions in its" : "run the versions in their"} metadata`,
+  "versions-run": (names, one) => `${names} ${one ? "runs its" : "run their"} planned versions`,
   "backup-recent": () => "there is a recent backup",
 } satisfies Record<Check, (names: string, one: boolean) => string>;

@@ -10,6 +10,7 @@ import { addOnNames, isAddOnReady, waitsForGrant } from "../../topology/workload
 import { chartStates } from "../../topology/workloads/charts.ts";
 import { groupsOf, readyNodes, sizeOf } from "../../topology/workloads/pools.ts";
 import type { ClusterStatus, LockStatus, ReplicaStatus } from "../json/status-document.ts";
+import { unfinishedUpgrade } from "../upgrade/unfinished.ts";
 import { orphanPhrases } from "../zone-column.ts";
 import { agentStatus, otherAgents } from "./agents.ts";
 import { conditionPhrase } from "./condition-phrase.ts";
@@ -49,6 +50,7 @@ export function clusterStatus(subject: Subject, seen: Seen): ClusterStatus {
   const well = [...instanceNames(topology), ...voters].every(isHealthy);
   const backups = backupState(topology, [...reports.values()]);
   const [emulatedVersion] = replicas.flatMap((replica) => replica.emulatedVersion ?? []);
+  const unfinished = unfinishedUpgrade(topology);
   return complete(subject, {
     condition: well && !backups?.problem ? "healthy" : serving > 0 ? "degraded" : "down",
     // One replica at least has to serve; where all of them vote, a quorum has more.
@@ -56,6 +58,7 @@ export function clusterStatus(subject: Subject, seen: Seen): ClusterStatus {
     endpoint: endpoint === undefined ? null : { address: endpoint.address, port: endpoint.port },
     kubernetesVersions: distinct(replicas.map(({ kubernetesVersion }) => kubernetesVersion)),
     ...(emulatedVersion !== undefined && { emulatedVersion }),
+    ...(unfinished.length > 0 && { unfinishedUpgrade: unfinished }),
     etcdVersions: distinct(instancesOf(topology).flatMap(({ instance }) => instance.etcdVersion ?? [])),
     voters,
     replicas: replicas.map((replica) => instanceStatus(replica, seen)),

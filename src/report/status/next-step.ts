@@ -44,6 +44,7 @@ const rules: readonly ((status: ClusterStatus, now: number) => NextStep | undefi
   finishChange,
   finishUpgrade,
   mendReplica,
+  continueUpgrade,
   waitForGoogle,
   resumeBackups,
   renewCertificates,
@@ -123,6 +124,11 @@ function finishUpgrade(status: ClusterStatus): NextStep | undefined {
     says: `An upgrade is not finished on ${namesOf(waiting)}. Remove the cause, or set the version in the file back. Then:`,
     commands: [fileCommand("apply", status.file)],
   };
+}
+
+function continueUpgrade({ unfinishedUpgrade, file }: ClusterStatus): NextStep | undefined {
+  if (unfinishedUpgrade === undefined) return undefined;
+  return { says: "An upgrade is not finished. To continue it:", commands: [fileCommand("apply", file)] };
 }
 
 function mendReplica(status: ClusterStatus): NextStep | undefined {

@@ -122,6 +122,7 @@ function factLines(status: ClusterStatus, now: number, { width }: TerminalOption
     ["API", endpoint === null ? "no address" : `https://${endpoint.address}:${endpoint.port}`],
     ["Project", `${project}, ${region}`],
     ["Versions", `Kubernetes ${kubernetesVersions.join(" and ")}${emulation}, etcd ${etcdVersions.join(" and ")}`],
+    ...(status.unfinishedUpgrade ?? []).map((phrase) => ["Upgrade", phrase] as const),
     ...instances.flatMap(({ name, upgradeWaitsFor: why }) =>
       why === undefined ? [] : [["Upgrade", `${name} waits: ${why}`] as const],
     ),

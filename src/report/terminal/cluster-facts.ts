@@ -1,6 +1,7 @@
 import { instancesOf } from "../../topology/fleet.ts";
 import { sorted } from "../../topology/sorted.ts";
 import type { Topology } from "../../topology/topology.ts";
+import { controlPlaneVersion } from "../../topology/upgrade/versions.ts";
 import { palette } from "../palette.ts";
 import { fact, type Pen, plain } from "./fact.ts";
 import type { TerminalOptions } from "./topology-picture.ts";
@@ -23,7 +24,7 @@ export interface ClusterFacts {
 export function renderClusterFacts(facts: ClusterFacts, { color, width }: TerminalOptions): string {
   const pen: Pen = { paint: palette(color), width };
   const { endpoint, internalAddress, topology, project, region, cloud, next } = facts;
-  const versions = (key: "kubernetesVersion" | "etcdVersion") => versionsOf(topology, key).join(" and ");
+  const kubernetes = sorted(topology.replicas.map(controlPlaneVersion)).join(" and ");
   const rows: readonly (readonly [label: string, value: string, tint?: (text: string) => string])[] = [
     ...(endpoint === undefined
       ? []
@@ -32,7 +33,7 @@ export function renderClusterFacts(facts: ClusterFacts, { color, width }: Termin
       ? []
       : [["internal", `https://${internalAddress}:${endpoint.port}`] as const]),
     ["project", `${project}, ${region}, ${cloud}`],
-    ["versions", `Kubernetes ${versions("kubernetesVersion")}, etcd ${versions("etcdVersion")}`],
+    ["versions", `Kubernetes ${kubernetes}, etcd ${versionsOf(topology, "etcdVersion").join(" and ")}`],
     ["next", next],
   ];
   return `${rows.flatMap(([label, value, tint = plain]) => fact(label, value, pen, tint)).join("\n")}\n`;

@@ -16,9 +16,12 @@ interface VersionChange {
 export function versionChanges(from: Topology, to: Topology): readonly VersionChange[] {
   return [kubernetesChange(from, to), etcdChange(from, to)].flatMap((change) => {
     if (change === undefined) return [];
-    const { phrase, does, wayBack, doubt, advice } = change;
-    const notes = [wayBack, backupsOf(to) === undefined && "the cluster has no backups", doubt, advice].filter(Boolean);
-    const text = `${does}${wayBack ? "" : ", with no way back but a restore"}${notes.length > 0 ? `: ${notes.join("; ")}` : ""}`;
+    const { phrase, does, wayBack, notes = [] } = change;
+    const hasBackups = backupsOf(to) !== undefined;
+    const noBackups = `the cluster has no backups${wayBack ? "" : ", so turn them on first"}`;
+    const all = [wayBack, !hasBackups && noBackups, ...notes].filter(Boolean);
+    const noWayBack = `, with no way back${hasBackups ? " but a restore" : ""}`;
+    const text = `${does}${wayBack ? "" : noWayBack}${all.length > 0 ? `: ${all.join("; ")}` : ""}`;
     return [{ phrase, stake: { kind: wayBack ? "upgrade" : "noWayBack", text } }];
   });
 }
@@ -28,51 +31,68 @@ interface Change {
   readonly does: string;
   /** Absent: there is none. */
   readonly wayBack?: string;
-  readonly doubt?: string;
-  readonly advice?: string;
+  readonly notes?: readonly string[];
 }
 
-const revert = "reverting this change rolls it back";
-
 function kubernetesChange({ replicas }: Topology, to: Topology): Change | undefined {
-  const [is] = to.replicas;
+  const [is] = to.replicas.map(withoutEtcd);
   // A plan that leaves the versions mixed, such as a defragmentation, does not change them.
   const isMixed = new Set(to.replicas.map((each) => `${controlPlaneVersion(each)} ${kubeletVersion(each)}`)).size > 1;
   if (is === undefined || isMixed) return undefined;
-  const was = replicas.find((each) => controlPlaneVersion(each) !== controlPlaneVersion(is));
   const next = controlPlaneVersion(is);
+  // After a failed upgrade some replicas go back and others forward. The oldest one decides whether there is a way back.
+  const [was] = replicas
+    .map(withoutEtcd)
+    .filter((each) => controlPlaneVersion(each) !== next)
+    .toSorted((a, b) => Number(isUpgrade(b, a)) - Number(isUpgrade(a, b)));
+  const kubelet = kubeletVersion(is);
+  const oldKubelet = replicas.map(kubeletVersion).find((version) => version !== kubelet);
+  const doubts = [...new Set([was && is.kubernetesVersion, oldKubelet && kubelet])].flatMap(doubtAbout);
   if (was === undefined) {
-    const kubelet = kubeletVersion(is);
-    if (replicas.every((each) => kubeletVersion(each) === kubelet)) return undefined;
+    if (oldKubelet === undefined) return undefined;
     return {
       phrase: `update the kubelets to ${kubelet}`,
       does: `Updates the kubelets to ${kubelet}`,
       wayBack: "the control planes stay as they are",
+      notes: doubts,
     };
   }
   const way = `Kubernetes from ${controlPlaneVersion(was)} to ${next}`;
-  if (!isUpgrade(withoutEtcd(was), withoutEtcd(is)))
-    return { phrase: `roll back ${way}`, does: `Rolls back ${way}`, wayBack: "no data is lost" };
-  const known = newestOf(minorOf(is.kubernetesVersion));
-  const doubt = compareVersions(is.kubernetesVersion, known) > 0 && {
-    doubt: `check that this release exists, because Quorate knows none after ${known}`,
-  };
-  const upgrade = { phrase: `upgrade ${way}`, does: `Upgrades ${way}`, ...doubt };
-  if (minorOf(effectiveVersion(was)) === minorOf(effectiveVersion(is)))
+  const minor = (replica: Instance): number => minorOf(effectiveVersion(replica));
+  if (!isUpgrade(was, is)) {
+    const newest = Math.max(...replicas.map(minor));
+    const wayBack = newest > minor(is) ? `objects may lose fields that only 1.${newest} has` : "no data is lost";
+    return { phrase: `roll back ${way}`, does: `Rolls back ${way}`, wayBack };
+  }
+  const upgrade = { phrase: `upgrade ${way}`, does: `Upgrades ${way}` };
+  if (minor(was) === minor(is)) {
+    const nodes = oldKubelet ? [`emulatedVersion takes the nodes from ${oldKubelet} to ${kubelet}`] : [];
+    const ofEmulation = [...nodes, "removing emulatedVersion later commits it and upgrades the nodes"];
     return {
       ...upgrade,
-      wayBack: revert,
-      ...(is.emulatedVersion && { advice: "removing emulatedVersion later commits it and upgrades the nodes" }),
+      wayBack: "reverting this change rolls it back",
+      notes: [...doubts, ...(is.emulatedVersion ? ofEmulation : [])],
     };
+  }
   if (was.emulatedVersion !== undefined)
     return { phrase: `commit the upgrade to Kubernetes ${next}`, does: `Commits the upgrade to Kubernetes ${next}` };
-  return { ...upgrade, advice: `with emulatedVersion ${was.kubernetesVersion} it could be reverted` };
+  return { ...upgrade, notes: [...doubts, `with emulatedVersion ${was.kubernetesVersion} it could be reverted`] };
+}
+
+function doubtAbout(version: string | undefined): string[] {
+  if (version === undefined) return [];
+  const known = newestOf(minorOf(version));
+  return compareVersions(version, known) > 0
+    ? [`check that ${version} exists, because Quorate knows none after ${known}`]
+    : [];
 }
 
 function etcdChange(from: Topology, to: Topology): Change | undefined {
   const versions = (topology: Topology) => allInstances(topology).flatMap(({ etcdVersion }) => etcdVersion ?? []);
   const [is] = new Set(versions(to));
-  const was = versions(from).find((version) => version !== is);
+  const was = versions(from)
+    .toSorted(compareVersions)
+    .find((version) => version !== is);
   // Members that differ stay so, unless the file names a version.
   if (is === undefined || was === undefined || versions(to).includes(was)) return undefined;
   const way = `etcd from ${was} to ${is}`;
@@ -81,7 +101,8 @@ function etcdChange(from: Topology, to: Topology): Change | undefined {
   return {
     phrase: `upgrade ${way}`,
     does: `Upgrades ${way}`,
-    ...(minorOf(is) === minorOf(was) && { wayBack: revert }),
+    // A revert may remove the key, and then members keep their version.
+    ...(minorOf(is) === minorOf(was) && { wayBack: `setting etcd.version to ${was} rolls it back` }),
   };
 }
 

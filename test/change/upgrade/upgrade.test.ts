@@ -5,6 +5,7 @@ import { synth } from "../../../src/constructs/synth.ts";
 import type { Health } from "../../../src/plan/health.ts";
 import type { Plan } from "../../../src/plan/plan.ts";
 import { compareSpecs } from "../../../src/propose/compare-specs.ts";
+import { propose } from "../../../src/propose/propose.ts";
 import { headlineOf, verdictOf } from "../../../src/report/phrase/risk.ts";
 import { versionChanges } from "../../../src/report/upgrade/upgrade.ts";
 import { observe } from "../../../src/topology/observe.ts";
@@ -46,6 +47,7 @@ describe("C8: the steps", () => {
       ["b", "c", "d"].map((zone) => `${verb} the control plane of prod-${zone} to ${version}`);
     expect(titles(plan("1.36.3", "1.37.3/1.36.3", whole))).toEqual(each("Upgrade", "1.37.3 emulating 1.36"));
     expect(titles(plan("1.37.3/1.36.3", "1.36.3", whole))).toEqual(each("Roll back", "1.36.3").toReversed());
+    expect(titles(plan("1.37.3/1.36.3", "1.37.3"))[0]).toBe("End the emulation on prod-b");
   });
 
   test("a patch release goes back in the opposite order", () => {
@@ -162,16 +164,35 @@ describe("R18: the verdict says whether there is a way back", () => {
       "1.36.3",
       "1.37.3",
       "danger",
-      "with no way back but a restore: the cluster has no backups; with emulatedVersion 1.36.3 it could be reverted",
+      "with no way back: the cluster has no backups, so turn them on first; with emulatedVersion 1.36.3 it could be reverted",
     ],
     ["1.36.3", "1.37.3/1.36.3", "caution", "to 1.37.3 emulating 1.36: reverting this change rolls it back"],
-    ["1.37.3/1.36.3", "1.37.3", "danger", "Commits the upgrade to Kubernetes 1.37.3, with no way back but a restore"],
+    ["1.37.3/1.36.3", "1.37.3", "danger", "Commits the upgrade to Kubernetes 1.37.3, with no way back"],
     ["1.37.3/1.36.3", "1.36.3", "caution", "Rolls back Kubernetes from 1.37.3 emulating 1.36 to 1.36.3"],
-    ["1.36.3", "1.36.3 etcd 3.7.5", "danger", "Upgrades etcd from 3.6.16 to 3.7.5, with no way back but a restore"],
-    ["1.37.3", "1.37.33", "caution", "check that this release exists, because Quorate knows none after 1.37.3"],
-    ["1.36.3", "1.36.3 etcd 3.6.18", "caution", "reverting this change rolls it back"],
+    ["1.36.3", "1.36.3 etcd 3.7.5", "danger", "Upgrades etcd from 3.6.16 to 3.7.5, with no way back"],
+    ["1.37.3", "1.37.33", "caution", "check that 1.37.33 exists, because Quorate knows none after 1.37.3"],
+    ["1.36.3", "1.36.3 etcd 3.6.18", "caution", "setting etcd.version to 3.6.16 rolls it back"],
+    ["1.36.3", "1.37.3/1.36.1", "caution", "emulatedVersion takes the nodes from 1.36.3 to 1.36.1"],
+    ["1.36.3", "1.37.3/1.36.95", "caution", "check that 1.36.95 exists"],
+    ["1.37.3/1.36.3", "1.37.3/1.36.95", "caution", "check that 1.36.95 exists"],
   ])("%s → %s", (from, to, level, text) => {
     expect(verdictOf(plan(from, to))).toMatchObject({ level, text: expect.stringContaining(text) });
+  });
+
+  test("with backups, the way back is a restore", () => {
+    expect(verdictOf(plan("1.36.3", "1.37.3", whole)).text).toContain("with no way back but a restore");
+  });
+
+  test.each([
+    ["1.36.3", "1.37.99", "1.37.3", /^Upgrades Kubernetes from 1\.36\.3 to 1\.37\.3, with no way back/],
+    ["1.36.3", "1.36.95", "1.36.8", /^Upgrades Kubernetes from 1\.36\.3 to 1\.36\.8/],
+    ["1.36.3", "1.36.3 etcd 3.7.99", "1.36.3 etcd 3.7.5", /^Upgrades etcd from 3\.6\.16 to 3\.7\.5, with no way back/],
+    ["1.37.3/1.36.3", "1.37.3", "1.36.3", /^Rolls back .*objects may lose fields that only 1\.37 has/],
+  ])("from %s, after one replica was told %s, to %s", (from, begun, to, text) => {
+    const { from: was, to: is } = propose({ spec: specWith(to), observed: after(2, from, begun), basis: "state" });
+    expect(versionChanges(was as Topology, is as Topology)).toMatchObject([
+      { stake: { text: expect.stringMatching(text) } },
+    ]);
   });
 
   test("in the headline too", () => {

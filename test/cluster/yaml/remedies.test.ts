@@ -13,6 +13,7 @@ test.each<[string, string, string[]]>([
   ["a hyphen in a pool's name", pool("name: md-0, size: 1"), ["Q099 .*without hyphens"]],
   ["replicas of a pool", pool("name: a, replicas: 3"), ["Q010 .*Write size instead"]],
   ["Terraform's spelling", pool("name: a, node_count: 3"), ["Q010 .*Write size instead"]],
+  ["kube-apiserver's word", spec("emulationVersion: 1.35.3"), ["Q010 .*Write emulatedVersion instead"]],
   ["preemptible", pool("name: a, size: 1, preemptible: true"), ["Q010 .*Write spot instead"]],
   ["nodeLabels", pool("name: a, size: 1, nodeLabels: { a: b }"), ["Q010 .*Write labels instead"]],
   ["bounds beside the size", pool("name: a, size: 1, maxSize: 3"), ["Q010 .*Write autoscale: "]],

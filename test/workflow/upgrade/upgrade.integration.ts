@@ -41,6 +41,7 @@ test(
     }
     const { stdout } = await bench.quorate(["status", "cluster.yaml"]);
     expect(stdout).toMatch(/1\.37\.99\s+cannot\s+be\s+downloaded/);
+    expect((await upgrade("1.36", "--dry-run")).stdout).toContain("+  kubernetesVersion: 1.36.3");
     await bench.apply(wanted);
     expect(running()).toMatchObject(Array(3).fill({ controlPlane: "1.36.3" }));
   },
