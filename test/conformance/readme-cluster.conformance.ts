@@ -5,7 +5,7 @@ import { ensureNextReleases } from "../../scripts/kubernetes/releases.ts";
 import { ControlPlaneLab } from "../control-plane/control-plane-lab.ts";
 import { reportedBackup } from "../control-plane/restore/first-backup.ts";
 import { untilKubeletsRun } from "../control-plane/upgrade/upgrades.ts";
-import { untilReady } from "../control-plane/workloads/reach.ts";
+import { fields, untilReady } from "../control-plane/workloads/reach.ts";
 import { readmeCluster } from "../control-plane/workloads/readme-cluster.ts";
 import { backupBucket } from "../kit/local-cloud/backups.ts";
 import { exclusions } from "./exclusions.ts";
@@ -38,6 +38,10 @@ async function runOnNewCluster(): Promise<readonly Result[]> {
   try {
     await apply(lab);
     for (const change of before) await changes[change]?.(lab);
+    await lab.until(
+      "the Nodes of replaced pools are gone",
+      async () => (await fields(lab, "metadata.name", "nodes")).length === 6,
+    );
     await untilReady(lab, 6, "nodes");
     return await runConformance(lab, process.env["QUORATE_FOCUS"]);
   } finally {
