@@ -79,7 +79,13 @@ const [old, emulating, next, nextEtcd] = ["1.36.3", "1.37.3/1.36.3", "1.37.3", "
       await lab.close();
       const theirs = await create("namespaces", wanted);
       await upgradeByHand(lab, "life-b", next, true);
-      expect(result).toEqual(await theirs.configuration("life-b"));
+      // The new kubelet restarts the API server, and kubeadm does not wait for that.
+      let expected: unknown;
+      await lab.until("the API server answers", async () => {
+        expected = await theirs.configuration("life-b");
+        return true;
+      });
+      expect(result).toEqual(expected);
     },
     patience,
   );
