@@ -3,7 +3,8 @@ import { providerIsolation } from "../../../src/terraform/environment.ts";
 import { killTree } from "./process-tree.ts";
 import { Run } from "./run.ts";
 
-const longestLifeMs = 3_600_000;
+/** The provider lives as long as its lab, and Ginkgo allows the conformance tests four hours. */
+const longestLifeMs = 5 * 3_600_000;
 /** What the provider tells a person to set. */
 const attachment = /TF_REATTACH_PROVIDERS='(.*)'/;
 
