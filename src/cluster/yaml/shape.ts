@@ -76,6 +76,8 @@ function read(reader: Reader, schema: z.ZodType, place: Place): unknown {
 
 /** `choice` is there where the mapping is one of several kinds. */
 function readObject(reader: Reader, schema: z.ZodObject, place: Place, choice?: KindChoice): unknown {
+  if (plain(place.node) === true && schema.safeParse({}).success)
+    return wrongType(reader, place, "a mapping", "Write {} for the defaults, or a mapping of keys to values");
   const pairs = pairsAt(reader, place);
   if (pairs === undefined) return undefined;
   const judged = place.path === "" ? pairs.filter((pair) => !isExtension(pair)) : pairs;

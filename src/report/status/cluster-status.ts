@@ -18,7 +18,7 @@ import { conditionPhrase } from "./condition-phrase.ts";
 /** A cluster, as its file names it. */
 export interface Subject {
   readonly file: string;
-  readonly spec: Pick<ClusterSpec, "name" | "project" | "region">;
+  readonly spec: Pick<ClusterSpec, "name" | "project" | "region"> & Partial<Pick<ClusterSpec, "etcd">>;
 }
 
 /** What was seen of a cluster that exists. */
@@ -50,7 +50,7 @@ export function clusterStatus(subject: Subject, seen: Seen): ClusterStatus {
   const well = [...instanceNames(topology), ...voters].every(isHealthy);
   const backups = backupState(topology, [...reports.values()]);
   const [emulatedVersion] = replicas.flatMap((replica) => replica.emulatedVersion ?? []);
-  const unfinished = unfinishedUpgrade(topology);
+  const unfinished = unfinishedUpgrade(topology, subject.spec.etcd?.version);
   return complete(subject, {
     condition: well && !backups?.problem ? "healthy" : serving > 0 ? "degraded" : "down",
     // One replica at least has to serve; where all of them vote, a quorum has more.

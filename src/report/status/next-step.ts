@@ -42,11 +42,11 @@ const rules: readonly ((status: ClusterStatus, now: number) => NextStep | undefi
   growDisk,
   shrinkDatabase,
   finishChange,
-  finishUpgrade,
+  unblockUpgrade,
   mendReplica,
-  continueUpgrade,
   waitForGoogle,
   resumeBackups,
+  continueUpgrade,
   renewCertificates,
   findNodes,
   updateAgents,
@@ -117,7 +117,7 @@ function finishChange({ file, lock, orphans }: ClusterStatus): NextStep | undefi
   return { says: "A change was interrupted. To finish it:", commands: [fileCommand("apply", file)] };
 }
 
-function finishUpgrade(status: ClusterStatus): NextStep | undefined {
+function unblockUpgrade(status: ClusterStatus): NextStep | undefined {
   const waiting = instancesOf(status).filter(({ upgradeWaitsFor }) => upgradeWaitsFor !== undefined);
   if (waiting.length === 0) return undefined;
   return {

@@ -68,9 +68,11 @@ function kubernetesChange({ replicas }: Topology, to: Topology): Change | undefi
   if (minor(was) === minor(is)) {
     const nodes = oldKubelet ? [`emulatedVersion takes the nodes from ${oldKubelet} to ${kubelet}`] : [];
     const ofEmulation = [...nodes, "removing emulatedVersion later commits it and upgrades the nodes"];
+    // After a failed upgrade, a revert would restore the file that names the version which failed.
+    const isCorrection = replicas.some((each) => ![next, controlPlaneVersion(was)].includes(controlPlaneVersion(each)));
     return {
       ...upgrade,
-      wayBack: "reverting this change rolls it back",
+      wayBack: `${isCorrection ? `going back to ${controlPlaneVersion(was)}` : "reverting this change"} rolls it back`,
       notes: [...doubts, ...(is.emulatedVersion ? ofEmulation : [])],
     };
   }

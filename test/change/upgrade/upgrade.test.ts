@@ -185,7 +185,7 @@ describe("R18: the verdict says whether there is a way back", () => {
 
   test.each([
     ["1.36.3", "1.37.99", "1.37.3", /^Upgrades Kubernetes from 1\.36\.3 to 1\.37\.3, with no way back/],
-    ["1.36.3", "1.36.95", "1.36.8", /^Upgrades Kubernetes from 1\.36\.3 to 1\.36\.8/],
+    ["1.36.3", "1.36.95", "1.36.8", /^Upgrades Kubernetes from 1\.36\.3 to 1\.36\.8: going back to 1\.36\.3 rolls/],
     ["1.36.3", "1.36.3 etcd 3.7.99", "1.36.3 etcd 3.7.5", /^Upgrades etcd from 3\.6\.16 to 3\.7\.5, with no way back/],
     ["1.37.3/1.36.3", "1.37.3", "1.36.3", /^Rolls back .*objects may lose fields that only 1\.37 has/],
   ])("from %s, after one replica was told %s, to %s", (from, begun, to, text) => {

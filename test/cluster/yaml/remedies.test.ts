@@ -27,6 +27,8 @@ test.each<[string, string, string[]]>([
   ["a template with a suffix", fileWithValues("a: {{ .Release.Name }}-db"), ["Q001 .*in quotes"]],
   ["a code fence", `\`\`\`yaml\n${validFile}\`\`\`\n`, ["Q001 .*Markdown"]],
   ["an empty required key", validFileWith("\n  name: prod", ""), ["Q012 .*keys to values$"]],
+  ["true for a mapping", spec("addons: { network: flannel, monitoring: true }"), ["Q012 .*Write {} for the defaults"]],
+  ["true for a mapping with required keys", spec("etcd: { backup: true }"), ["Q012 .*Write a mapping"]],
   ["a boolean claim", google("hd: a.example, email_verified: true"), ["Q012 .*only claims that the token has as text"]],
   ["a boolean claim in quotes", google('email_verified: "true"'), ["Q126 .*Add hd", "Q123 .*boolean"]],
   ["a claim that names no owner", google("locale: de"), ["Q126 "]],
