@@ -3,6 +3,7 @@ import {
   ensureNextReleases,
   ensurePatchReleases,
   hasPatchReleases,
+  PATCH_RELEASES,
   type Releases,
 } from "../../../scripts/kubernetes/releases.ts";
 import { debianImage } from "../../../scripts/machine-image/container-images.ts";
@@ -57,15 +58,14 @@ const [old, emulating, next, nextEtcd] = ["1.36.3", "1.37.3/1.36.3", "1.37.3", "
   }
 
   test(
-    "one replica: a binary that never starts, the way back, the commit and etcd",
+    "one replica: a binary that never starts, and the way back",
     async () => {
       const upgrades = await create("namespaces", { zones: "b", acceptOutage: true });
       await neverStarts(upgrades, "1.37.3", "1.37.4");
-      for (const version of [old, emulating, old, emulating, next, nextEtcd]) await upgrades.to(version);
-      expect(await upgrades.etcdOn("life-b")).toBe("3.7.5");
+      await upgrades.to(old);
       await expectNothingLost(true);
     },
-    2 * patience,
+    patience,
   );
 
   test(
@@ -119,42 +119,59 @@ const [old, emulating, next, nextEtcd] = ["1.36.3", "1.37.3/1.36.3", "1.37.3", "
     2 * patience,
   );
 
-  test(
-    "external etcd: the way back, the commit and etcd",
-    async () => {
-      const upgrades = await create("namespaces", { zones: "bc", nodes: "bcd" });
-      for (const version of [emulating, old, emulating, next]) expect(await upgrades.to(version)).toEqual([]);
-      await upgrades.to(nextEtcd);
-      expect(await upgrades.etcdOn("life-etcd-d")).toBe("3.7.5");
-      await expectNothingLost();
-    },
-    2 * patience,
-  );
+  /** Takes real machines with a worker and a deployment through these versions. Returns the failed requests, by version. */
+  async function travel(shape: Wanted, [first, ...versions]: readonly string[], releases?: Releases) {
+    const pools = { general: { size: 1, zones: ["europe-west1-b"] } };
+    const upgrades = await create(
+      "machines",
+      { ...shape, podNetwork: "flannel", pools, backupBucket },
+      first,
+      releases,
+    );
+    await lab.clients.kubectl("create", "deployment", "web", `--image=${debianImage}`, "--", ...webServer);
+    const failed = [];
+    for (const version of versions) {
+      failed.push(...(await upgrades.to(version)).map((request) => ({ version, request })));
+      await untilReady(lab, 1, "pods", "--selector=app=web");
+      const [pod = ""] = await fields(lab, "status.podIP", "pods", "--selector=app=web");
+      await lab.until(
+        "exec reaches the pod",
+        async () => (await lab.clients.kubectl("exec", "deployment/web", "--", ...curl, `http://${pod}:8080`)) !== "",
+      );
+      expect(await lab.clients.kubectl("logs", "deployment/web")).toContain("GET /");
+    }
+    const images = await fields(lab, "spec.template.spec.containers[0].image", "daemonsets", "--namespace=kube-system");
+    await expectNothingLost(shape.acceptOutage);
+    return { upgrades, images, failed };
+  }
 
-  test(
-    "machines: three replicas with a worker and a deployment fail no request",
-    async () => {
-      const pools = { general: { size: 1, zones: ["europe-west1-b"] } };
-      const upgrades = await create("machines", { zones: "bcd", podNetwork: "flannel", pools, backupBucket });
-      await lab.clients.kubectl("create", "deployment", "web", `--image=${debianImage}`, "--", ...webServer);
-      const failed = [];
-      for (const version of [emulating, old, emulating, next, nextEtcd]) {
-        failed.push(...(await upgrades.to(version)));
-        await untilReady(lab, 1, "pods", "--selector=app=web");
-        const [pod = ""] = await fields(lab, "status.podIP", "pods", "--selector=app=web");
-        await lab.until(
-          "exec reaches the pod",
-          async () => (await lab.clients.kubectl("exec", "deployment/web", "--", ...curl, `http://${pod}:8080`)) !== "",
-        );
-        expect(await lab.clients.kubectl("logs", "deployment/web")).toContain("GET /");
-      }
-      expect(
-        await fields(lab, "spec.template.spec.containers[0].image", "daemonsets", "--namespace=kube-system"),
-      ).toContain("registry.k8s.io/kube-proxy:v1.37.3");
-      expect(await upgrades.etcdOn("life-d")).toBe("3.7.5");
-      await expectNothingLost();
-      expect(failed).toEqual([]);
-    },
-    4 * patience,
-  );
+  // `mayFail`: the versions on whose way requests may fail. External etcd drops writes while its leader hands over (docs/limits.md).
+  describe.each<[string, Wanted, string, readonly string[]]>([
+    ["three replicas", { zones: "bcd" }, "life-d", []],
+    ["external etcd", { zones: "bc", nodes: "bcd" }, "life-etcd-d", [nextEtcd]],
+    ["one replica", { zones: "b", acceptOutage: true }, "life-b", [...PATCH_RELEASES, old, emulating, next, nextEtcd]],
+  ])("machines with %s", (_, shape, member, mayFail) => {
+    const unexpected = ({ version }: { version: string }) => !mayFail.includes(version);
+
+    (hasPatchReleases ? test : test.skip)(
+      "take a patch release",
+      async () => {
+        const { images, failed } = await travel(shape, PATCH_RELEASES, await ensurePatchReleases(options));
+        expect(images).toContain("registry.k8s.io/kube-proxy:v1.34.3");
+        expect(failed.filter(unexpected)).toEqual([]);
+      },
+      2 * patience,
+    );
+
+    test(
+      "take a minor with emulation, the way back, the commit and etcd",
+      async () => {
+        const { upgrades, images, failed } = await travel(shape, [old, emulating, old, emulating, next, nextEtcd]);
+        expect(images).toContain("registry.k8s.io/kube-proxy:v1.37.3");
+        expect(await upgrades.etcdOn(member)).toBe("3.7.5");
+        expect(failed.filter(unexpected)).toEqual([]);
+      },
+      4 * patience,
+    );
+  });
 });
