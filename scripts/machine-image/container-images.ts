@@ -101,7 +101,8 @@ export async function makeContainerImages(
     const [first = ""] = repoTags;
     const content = contents[shortName(first)];
     if (content === undefined) throw new Error(`nobody knows what is in the image ${name}`);
-    const { programs, folder = ".", entrypoint = [], withDebian = false } = content;
+    // Other releases may be conda-forge's builds, which need Debian's dynamic loader.
+    const { programs, folder = ".", entrypoint = [], withDebian = releaseOf(first) !== undefined } = content;
     const layers = withDebian ? ["debian.tar"] : [];
     if (programs.length > 0) {
       const files = programs.flatMap((program) => [
