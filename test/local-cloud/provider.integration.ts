@@ -7,10 +7,10 @@ import type { Holder } from "../../src/local-cloud/facts.ts";
 import { type LocalCloud, startLocalCloud } from "../../src/local-cloud/local-cloud.ts";
 import { ensureGoogleProvider } from "../kit/google-provider.ts";
 import { Client, region, zoneB, zoneC } from "../kit/local-cloud/client.ts";
+import { patience } from "../kit/run/workbench.ts";
 import { configuration, type Shape } from "./configuration.ts";
 import { consoleOf } from "./control-plane.ts";
 
-const minutes = 60_000;
 const lock = "/storage/v1/b/acme-quorate/o/quorate%2Facme%2Fprod%2Fdefault.tflock";
 const two = { "prod-b": "b", "prod-c": "c" };
 const backends = ["prod-b", "prod-c"];
@@ -31,7 +31,7 @@ beforeAll(async () => {
   environment = { ...process.env, ...cloud.environment(), CHECKPOINT_DISABLE: "1", TF_IN_AUTOMATION: "1" };
   delete environment["TF_CLI_CONFIG_FILE"];
   Object.assign(environment, provider.environment);
-}, 10 * minutes);
+}, patience);
 
 afterAll(async () => {
   await cloud?.stop();
@@ -86,11 +86,7 @@ const instance = async (name: string, zone = zoneB) => (await client.get(`${zone
 
 async function untilVoters(...voters: readonly string[]): Promise<void> {
   const wanted = JSON.stringify(voters);
-  for (
-    const deadline = Date.now() + 2 * minutes;
-    Date.now() < deadline;
-    await new Promise((done) => setTimeout(done, 50))
-  )
+  for (const deadline = Date.now() + 120_000; Date.now() < deadline; await new Promise((done) => setTimeout(done, 50)))
     if (JSON.stringify(cloud.journal().at(-1)?.facts.clusters[0]?.voters) === wanted) return;
   throw new Error(`${wanted} do not vote: ${await consoleOf(client, voters.at(-1) ?? "")}`);
 }
@@ -105,7 +101,7 @@ describe("real Terraform with the real google provider against the local cloud (
       expect(holdersSince(sequence() - 1)).toEqual([{ on: "instance", name: "prod-b" }]);
       await untilVoters("prod-b");
     },
-    3 * minutes,
+    patience,
   );
 
   test(
@@ -116,7 +112,7 @@ describe("real Terraform with the real google provider against the local cloud (
       await reach({ replicas: two, backends, endpoint: "prod-b" });
       expect(cloud.journal().at(-1)?.facts.loadBalanced).toEqual(backends);
     },
-    2 * minutes,
+    patience,
   );
 
   test(
@@ -130,7 +126,7 @@ describe("real Terraform with the real google provider against the local cloud (
         { on: "forwardingRule", name: "prod-endpoint" },
       ]);
     },
-    2 * minutes,
+    patience,
   );
 
   test(
@@ -144,7 +140,7 @@ describe("real Terraform with the real google provider against the local cloud (
       expect(changed).toMatchObject({ id, status: "RUNNING" });
       expect(changed.machineType).toMatch(/e2-standard-8$/);
     },
-    2 * minutes,
+    patience,
   );
 
   test(
@@ -158,7 +154,7 @@ describe("real Terraform with the real google provider against the local cloud (
         { on: "instance", name: "prod-c" },
       ]);
     },
-    2 * minutes,
+    patience,
   );
 
   test(
@@ -171,7 +167,7 @@ describe("real Terraform with the real google provider against the local cloud (
       expect(body.items).toHaveLength(1);
       await must("plan", "-detailed-exitcode");
     },
-    2 * minutes,
+    patience,
   );
 
   test(
@@ -186,7 +182,7 @@ describe("real Terraform with the real google provider against the local cloud (
       expect(output).toContain("somebody@else");
       expect((await client.delete(`${lock}?ifGenerationMatch=${body.generation}`)).status).toBe(204);
     },
-    minutes,
+    patience,
   );
 
   test(
@@ -198,7 +194,7 @@ describe("real Terraform with the real google provider against the local cloud (
       expect(output).toMatch(/401|invalid authentication credentials/);
       expect(cloud.journal(before).every((entry) => entry.kind === "call" && entry.status === 401)).toBe(true);
     },
-    minutes,
+    patience,
   );
 
   test(
@@ -210,7 +206,7 @@ describe("real Terraform with the real google provider against the local cloud (
       expect((await client.get("/v1/projects/acme/secrets")).body.totalSize).toBe(0);
       expect(cloud.journal().at(-1)?.facts.clusters).toEqual([]);
     },
-    2 * minutes,
+    patience,
   );
 
   test("was never refused anything because it was in use", () => {

@@ -38,7 +38,6 @@ afterAll(() => rmSync(folder, { recursive: true }));
       mirror.close();
     }
   },
-  60_000,
 );
 
 test("C4: a folder in QUORATE_ETCD that lacks a program is refused", async () => {

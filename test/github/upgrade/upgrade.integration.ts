@@ -41,7 +41,7 @@ test("D13: a new patch release gets one pull request with its plan, and none aga
   issue.state = "closed";
   await run("no-changes");
   expect(world.state.issues).toHaveLength(1);
-}, 120_000);
+});
 
 test("the commit is proposed only after the soak", async () => {
   await open("1.37.7/1.36.3");
@@ -49,11 +49,11 @@ test("the commit is proposed only after the soak", async () => {
   await run("changes", { inputs: { "soak-days": "0" } });
   expect(world.state.issues).toMatchObject([{ title: "Commit the upgrade of life to Kubernetes 1.37.7" }]);
   expect(world.comments(1)[0]?.body).toContain("no way back");
-}, 120_000);
+});
 
 test("a token that may not open pull requests fails the job with the remedy, and the next run continues", async () => {
   await open("1.37.3");
   const { summary } = await run("refused", { permissions: { contents: "write", "pull-requests": "read" } });
   expect(summary).toContain("let GitHub Actions create pull requests");
   await run("changes");
-}, 120_000);
+});

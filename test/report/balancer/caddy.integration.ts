@@ -37,5 +37,4 @@ for _ in $(seq 40); do curl -s --max-time 10 127.0.0.1:6443 || echo failed; done
       await rm(cwd, { recursive: true, force: true });
     }
   },
-  240_000,
 );
