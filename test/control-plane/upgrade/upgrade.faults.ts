@@ -120,7 +120,7 @@ const [old, emulating, next, nextEtcd] = ["1.36.3", "1.37.3/1.36.3", "1.37.3", "
   );
 
   /** Takes real machines with a worker and a deployment through these versions. Returns the failed requests, by version. */
-  async function travel(shape: Wanted, [first, ...versions]: readonly string[], releases?: Releases) {
+  async function upgradeMachines(shape: Wanted, [first, ...versions]: readonly string[], releases?: Releases) {
     const pools = { general: { size: 1, zones: ["europe-west1-b"] } };
     const upgrades = await create(
       "machines",
@@ -145,20 +145,17 @@ const [old, emulating, next, nextEtcd] = ["1.36.3", "1.37.3/1.36.3", "1.37.3", "
     return { upgrades, images, failed };
   }
 
-  // `mayFail`: the versions on whose way requests may fail. External etcd drops writes while its leader hands over (docs/limits.md).
-  describe.each<[string, Wanted, string, readonly string[]]>([
-    ["three replicas", { zones: "bcd" }, "life-d", []],
-    ["external etcd", { zones: "bc", nodes: "bcd" }, "life-etcd-d", [nextEtcd]],
-    ["one replica", { zones: "b", acceptOutage: true }, "life-b", [...PATCH_RELEASES, old, emulating, next, nextEtcd]],
-  ])("machines with %s", (_, shape, member, mayFail) => {
-    const unexpected = ({ version }: { version: string }) => !mayFail.includes(version);
-
+  describe.each<[string, Wanted, string]>([
+    ["three replicas", { zones: "bcd" }, "life-d"],
+    ["external etcd", { zones: "bc", nodes: "bcd" }, "life-etcd-d"],
+    ["one replica", { zones: "b", acceptOutage: true }, "life-b"],
+  ])("machines with %s", (_, shape, member) => {
     (hasPatchReleases ? test : test.skip)(
       "take a patch release",
       async () => {
-        const { images, failed } = await travel(shape, PATCH_RELEASES, await ensurePatchReleases(options));
+        const { images, failed } = await upgradeMachines(shape, PATCH_RELEASES, await ensurePatchReleases(options));
         expect(images).toContain("registry.k8s.io/kube-proxy:v1.34.3");
-        expect(failed.filter(unexpected)).toEqual([]);
+        if (!shape.acceptOutage) expect(failed).toEqual([]);
       },
       2 * patience,
     );
@@ -166,10 +163,19 @@ const [old, emulating, next, nextEtcd] = ["1.36.3", "1.37.3/1.36.3", "1.37.3", "
     test(
       "take a minor with emulation, the way back, the commit and etcd",
       async () => {
-        const { upgrades, images, failed } = await travel(shape, [old, emulating, old, emulating, next, nextEtcd]);
+        const { upgrades, images, failed } = await upgradeMachines(shape, [
+          old,
+          emulating,
+          old,
+          emulating,
+          next,
+          nextEtcd,
+        ]);
         expect(images).toContain("registry.k8s.io/kube-proxy:v1.37.3");
         expect(await upgrades.etcdOn(member)).toBe("3.7.5");
-        expect(failed.filter(unexpected)).toEqual([]);
+        // External etcd drops writes while its leader hands over (docs/limits.md).
+        const unexpected = failed.filter(({ version }) => !(shape.nodes && version === nextEtcd));
+        if (!shape.acceptOutage) expect(unexpected).toEqual([]);
       },
       4 * patience,
     );

@@ -1,6 +1,6 @@
 import { healthOf } from "../../../src/probe/health.ts";
 import type { ClusterStatus, LockStatus } from "../../../src/report/json/status-document.ts";
-import { clusterStatus } from "../../../src/report/status/cluster-status.ts";
+import { clusterStatus, type Subject } from "../../../src/report/status/cluster-status.ts";
 import { instanceNames } from "../../../src/topology/fleet.ts";
 import type { StatusReport } from "../../../src/topology/status-report.ts";
 import type { Topology } from "../../../src/topology/topology.ts";
@@ -32,6 +32,7 @@ export function statusOf(
   seen: Topology,
   reported: Readonly<Record<string, Partial<StatusReport> | null>> = {},
   lock: LockStatus | null = null,
+  spec: Subject["spec"] = subject.spec,
 ): ClusterStatus {
   const voters = seen.etcdNodes ?? seen.replicas;
   const names = instanceNames(seen);
@@ -48,7 +49,10 @@ export function statusOf(
     reports.set(name, { ...well, name, apiReady, ...member, ...changes });
   }
   const endpoint = { address: "203.0.113.2", port: 443 };
-  return clusterStatus(subject, { topology: seen, health: healthOf(seen, reports), reports, endpoint, lock });
+  return clusterStatus(
+    { ...subject, spec },
+    { topology: seen, health: healthOf(seen, reports), reports, endpoint, lock },
+  );
 }
 
 const well = {

@@ -27,8 +27,9 @@ test("overdue backups come before the rest of an upgrade, which waits for one", 
 
 test("members of etcd that differ are an unfinished upgrade only if the file names a version", () => {
   const topology = stepsOf("1.36.3", "1.36.3 etcd 3.7.5").find(({ title }) => title.startsWith("Upgrade etcd"))?.after;
-  expect(unfinishedUpgrade(topology as Topology, "3.7.5")).toEqual(["etcd: 3.7.5 (prod-b); 3.6.16 (prod-c, prod-d)"]);
-  expect(unfinishedUpgrade(topology as Topology)).toEqual([]);
+  const unfinished = (file: string) => statusOf(topology as Topology, {}, null, specWith(file)).unfinishedUpgrade;
+  expect(unfinished("1.36.3 etcd 3.7.5")).toEqual(["etcd: 3.7.5 (prod-b); 3.6.16 (prod-c, prod-d)"]);
+  expect(unfinished("1.36.3")).toBeUndefined();
 });
 
 test.each([
