@@ -14,6 +14,7 @@ import { canMakeNamespaces } from "../../kit/local-cloud/namespace-cloud.ts";
 import { ControlPlaneLab, type Players, patience } from "../control-plane-lab.ts";
 import { flawless, historyFlaws } from "../history-flaws.ts";
 import { Informers } from "../informers/informers.ts";
+import { reportedBackup } from "../restore/first-backup.ts";
 import { curl, fields, untilReady, webServer } from "../workloads/reach.ts";
 import { upgradeByHand } from "./by-hand.ts";
 import { Upgrades } from "./upgrades.ts";
@@ -129,6 +130,7 @@ const [old, emulating, next, nextEtcd] = ["1.36.3", "1.37.3/1.36.3", "1.37.3", "
       releases,
     );
     await lab.clients.kubectl("create", "deployment", "web", `--image=${debianImage}`, "--", ...webServer);
+    await reportedBackup(lab, shape.nodes ? "life-etcd-b" : "life-b");
     const failed = [];
     for (const version of versions) {
       failed.push(...(await upgrades.to(version)).map((request) => ({ version, request })));

@@ -37,10 +37,13 @@ echo serving
 const lineServer = (ip: string) => `#!/bin/bash
 ip route add local ${ip}/32 dev lo table local metric 9
 cat >/run/server.py <<'END'
-import os, socketserver
+import os, socket, socketserver
 class Handler(socketserver.StreamRequestHandler):
     def handle(self):
-        for _ in self.rfile:
+        for line in self.rfile:
+            if line == b"reset\\n":
+                self.connection.setsockopt(socket.SOL_SOCKET, socket.SO_LINGER, b"\\1" + bytes(7))
+                return self.connection.close()
             self.wfile.write(f"{os.uname().nodename}\\n".encode())
 socketserver.ThreadingTCPServer(("", 8080), Handler).serve_forever()
 END
@@ -67,6 +70,18 @@ with open(path, "w", buffering=1) as file:
             time.sleep(0.05)
     except OSError as error:
         print(type(error).__name__, file=file)
+`;
+/** Asks once from a given port (0: any). Then it has the server reset the connection, which conntrack still lists afterwards. */
+const portClient = `
+import socket, sys
+connection = socket.create_connection((sys.argv[1], 8080), timeout=5, source_address=("", int(sys.argv[2])))
+connection.sendall(b"who\\n")
+print(connection.recv(100).decode(), end="")
+connection.sendall(b"reset\\n")
+try:
+    connection.recv(1)
+except ConnectionResetError:
+    pass
 `;
 
 (canMakeNamespaces ? describe : describe.skip)("D10: the network of instances in namespaces", () => {
@@ -177,7 +192,7 @@ with open(path, "w", buffering=1) as file:
   );
 
   test(
-    "R16: a backend that is taken out keeps its connections while it drains; only another backend ever ends them",
+    "R16: a backend that drains keeps its connections and gets no new one; only another backend ever ends them",
     async () => {
       const ip = await cloud.address("draining");
       const instance = (name: string) => ({ instance: `projects/acme/zones/europe-west1-b/instances/${name}` });
@@ -210,11 +225,15 @@ with open(path, "w", buffering=1) as file:
       const heard = async () => (await readFile(file, "utf8").catch(() => "")).trim().split("\n");
       const client = cloud.outside("python3", "-c", lineClient, ip, file);
       await until("the first backend answers", async () => ((await heard()).includes("four") ? true : null));
+      const fromPort = async (port: string) => (await cloud.outside("python3", "-c", portClient, ip, port))?.trim();
+      expect(await fromPort("20000")).toBe("four");
 
       await cloud.create(`${zoneB}/instanceGroups/lines/addInstances`, { instances: [instance("five")] });
       await cloud.create(`${zoneB}/instanceGroups/lines/removeInstances`, { instances: [instance("four")] });
       const before = (await heard()).length;
       await until("it still answers", async () => ((await heard()).length > before + 1 ? true : null));
+      await until("the second backend answers", async () => ((await fromPort("0")) === "five" ? true : null));
+      expect(await fromPort("20000")).toBe("five");
       await client;
       expect(new Set(await heard())).toEqual(new Set(["four", "ConnectionResetError"]));
     },

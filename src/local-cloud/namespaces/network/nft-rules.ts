@@ -70,9 +70,10 @@ ${ingress.map((line) => `    ${line}\n`).join("")}    drop
 /**
  * A passthrough load balancer: a connection's packets, as they are, all go to the instance that a hash of their addresses and
  * ports has chosen. Only where that one has been taken out for long is another chosen, who knows nothing of the connection.
+ * As on GCE, a SYN always begins a new connection: conntrack may still list an old one with the same ports.
  */
 function passOn({ balancer, fresh, kept }: Choice): string {
-  const follow = `    ct mark { ${kept.map(markOf).join(", ")} } meta mark set ct mark accept\n`;
+  const follow = `    tcp flags & syn == 0 ct mark { ${kept.map(markOf).join(", ")} } meta mark set ct mark accept\n`;
   const chosen = fresh.map((id, index) => `${index} : ${markOf(id)}`).join(", ");
   const choose = `    ct mark set jhash ip saddr . tcp sport . ip daddr . tcp dport mod ${fresh.length} map { ${chosen} }\n`;
   return `  chain ${chainOf(balancer)} {
