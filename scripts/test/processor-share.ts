@@ -13,10 +13,9 @@ export interface ProcessorShare {
  * substitute: Linux compares it only within a session, and each Terraform has its own.
  */
 export async function processorShare(): Promise<ProcessorShare | undefined> {
-  const groups = await readFile("/proc/self/cgroup", "utf8").catch(() => "");
-  const own = /^\d+:cpu(?:,cpuacct)?:(.*)$/m.exec(groups)?.[1];
+  const own = await ownProcessorGroup();
   if (own === undefined) return undefined;
-  const group = join("/sys/fs/cgroup/cpu", own, `quorate-test-${process.pid}`);
+  const group = join(own, `quorate-test-${process.pid}`);
   return mkdir(group).then(
     () => ({
       launcher: ["sh", "-c", 'echo $$ >"$0/cgroup.procs" && exec "$@"', group],
@@ -24,4 +23,11 @@ export async function processorShare(): Promise<ProcessorShare | undefined> {
     }),
     () => undefined,
   );
+}
+
+/** Returns the folder of this process's group in cgroup v1's cpu hierarchy, if there is one. */
+export async function ownProcessorGroup(): Promise<string | undefined> {
+  const groups = await readFile("/proc/self/cgroup", "utf8").catch(() => "");
+  const own = /^\d+:cpu(?:,cpuacct)?:(.*)$/m.exec(groups)?.[1];
+  return own && join("/sys/fs/cgroup/cpu", own);
 }

@@ -12,6 +12,7 @@ import type { Wanted } from "../../kit/cluster/cluster-text.ts";
 import { backupBucket } from "../../kit/local-cloud/backups.ts";
 import { canMakeNamespaces } from "../../kit/local-cloud/namespace-cloud.ts";
 import { ControlPlaneLab, type Players, patience } from "../control-plane-lab.ts";
+import { prioritizeEtcd } from "../etcd-priority.ts";
 import { flawless, historyFlaws } from "../history-flaws.ts";
 import { Informers } from "../informers/informers.ts";
 import { reportedBackup } from "../restore/first-backup.ts";
@@ -26,13 +27,16 @@ const [old, emulating, next, nextEtcd] = ["1.36.3", "1.37.3/1.36.3", "1.37.3", "
 (canMakeNamespaces ? describe : describe.skip)("C8: real upgrades, while clients write, read and watch", () => {
   let lab: ControlPlaneLab;
   let informers: Informers | undefined;
+  let endPriority: (() => void) | undefined;
   afterEach(async () => {
+    endPriority?.();
     informers?.kill();
     await lab?.close();
   }, patience);
 
   async function create(players: Players, wanted: Wanted, version = old, releases?: Releases): Promise<Upgrades> {
     lab = await ControlPlaneLab.open(players, [], undefined, releases ?? (await ensureNextReleases(options)));
+    if (players === "machines") endPriority = await prioritizeEtcd(lab.place);
     const upgrades = new Upgrades(lab, wanted);
     await lab.quorate("apply", await upgrades.write(version));
     await lab.clients.start();
