@@ -12,10 +12,10 @@ import type { Wanted } from "../../kit/cluster/cluster-text.ts";
 import { backupBucket } from "../../kit/local-cloud/backups.ts";
 import { canMakeNamespaces } from "../../kit/local-cloud/namespace-cloud.ts";
 import { ControlPlaneLab, type Players, patience } from "../control-plane-lab.ts";
-import { prioritizeEtcd } from "../etcd-priority.ts";
 import { flawless, historyFlaws } from "../history-flaws.ts";
 import { Informers } from "../informers/informers.ts";
 import { reportedBackup } from "../restore/first-backup.ts";
+import { prioritizeServers } from "../server-priority.ts";
 import { curl, fields, untilReady, webServer } from "../workloads/reach.ts";
 import { upgradeByHand } from "./by-hand.ts";
 import { Upgrades } from "./upgrades.ts";
@@ -36,7 +36,7 @@ const [old, emulating, next, nextEtcd] = ["1.36.3", "1.37.3/1.36.3", "1.37.3", "
 
   async function create(players: Players, wanted: Wanted, version = old, releases?: Releases): Promise<Upgrades> {
     lab = await ControlPlaneLab.open(players, [], undefined, releases ?? (await ensureNextReleases(options)));
-    if (players === "machines") endPriority = await prioritizeEtcd(lab.place);
+    if (players === "machines") endPriority = await prioritizeServers(lab.place);
     const upgrades = new Upgrades(lab, wanted);
     await lab.quorate("apply", await upgrades.write(version));
     await lab.clients.start();
