@@ -32,6 +32,7 @@ export class Shell {
       const child = execFile(program, args, options, (error, stdout, stderr) => {
         const code = error === null ? 0 : error.code;
         if (typeof code === "number") resolve({ code, stdout, stderr });
+        else if (error?.killed) reject(new Error(`${program} ${args.join(" ")} was killed after:\n${stdout}${stderr}`));
         else reject(error);
       });
       child.stdin?.end();
