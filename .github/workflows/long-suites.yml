@@ -28,6 +28,7 @@ jobs:
           - { tier: machines, shard: 1/1 }
           - { tier: conformance, shard: 1/1 }
           - { tier: claims, shard: 1/1 }
+          - { tier: upgrades, shard: 1/1 }
           - { tier: faults, shard: 1/3 }
           - { tier: faults, shard: 2/3 }
           - { tier: faults, shard: 3/3 }

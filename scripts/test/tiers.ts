@@ -28,7 +28,9 @@ const largestBundle = 4 * 1024 * 1024;
 /** The files of Jest's project `integration` that belong to the fast tier, and those of the real control plane. */
 const shipped = ["test/package/life", "test/action/bundle", "test/cli/bundled"];
 const controlPlane = "test/control-plane/";
-/** The longest files of that project. They have a tier of their own, so that `.ci/run` stays within half an hour. */
+/** The real upgrades of the project `faults` take three hours. They have a tier of their own, to stay within a job's time limit. */
+const upgrades = `${controlPlane}upgrade/`;
+/** The longest files of the project `integration`. They have a tier of their own, so that `.ci/run` stays within half an hour. */
 const scenarios = [
   "test/compatibility/stored-clusters[.]",
   "test/constructs/plain-terraform[.]",
@@ -111,7 +113,12 @@ export const tiers: Readonly<Record<string, Tier>> = {
   faults: {
     needs: withLab,
     setUp: [bundle, leanProvider, image],
-    checks: [["Faults", (run) => run.jest("faults", "--maxWorkers=1")]],
+    checks: [["Faults", (run) => run.jest("faults", "--testPathIgnorePatterns", upgrades, "--maxWorkers=1")]],
+  },
+  upgrades: {
+    needs: withLab,
+    setUp: [bundle, leanProvider],
+    checks: [["Upgrades", (run) => run.jest("faults", upgrades)]],
   },
   conformance: {
     needs: withLab,
