@@ -54,6 +54,10 @@ const lab: Check = [
   (run) => (isRoot ? run.command(node, "scripts/ensure-lab.ts") : ensureKubernetes({ log }).then(() => pass)),
 ];
 const image: Check = ["The machine image", (run) => run.command(node, "scripts/ensure-lab.ts", "machines")];
+const nextReleases: Check = [
+  "The machine image with the next releases",
+  (run) => run.command(node, "scripts/ensure-lab.ts", "machines", "upgrades"),
+];
 const conformance: Check = ["Kubernetes' tests and their images", () => ensureConformance({ log }).then(() => pass)];
 
 const withLab = [terraform, go, python, root];
@@ -117,7 +121,7 @@ export const tiers: Readonly<Record<string, Tier>> = {
   },
   upgrades: {
     needs: withLab,
-    setUp: [bundle, leanProvider],
+    setUp: [bundle, leanProvider, nextReleases],
     checks: [["Upgrades", (run) => run.jest("faults", upgrades)]],
   },
   conformance: {
